@@ -400,7 +400,7 @@ class Crowd(Market):
 
             on_start = on_order
 
-        with self.assertRaisesRegex(SimulationError, "while no time has passed"):
+        with self.assertRaisesRegex(SimulationError, "without time advancing"):
             self.play(Stubborn(), seed=7)
 
 

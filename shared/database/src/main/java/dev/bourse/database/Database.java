@@ -64,7 +64,8 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
                             return null;
                         }))
                 .recover(refused -> Future.failedFuture(new StartFailure(
-                        "the database " + options.address() + " rejected the migration of schema " + schema + ": " + reason(refused),
+                        "the database " + options.address() + " rejected the migration of schema " + schema + ": "
+                                + reason(refused),
                         refused)));
     }
 
@@ -112,7 +113,8 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
             try (ResultSet rights = query.executeQuery()) {
                 if (rights.next()) {
                     LOG.warn(
-                            "the PostgreSQL user {} has privileges beyond the schema {}. Give each group" + " its own role, see docs/operate/install.md",
+                            "the PostgreSQL user {} has privileges beyond the schema {}. Give each group"
+                                    + " its own role, see docs/operate/install.md",
                             options.user(),
                             schema);
                 }

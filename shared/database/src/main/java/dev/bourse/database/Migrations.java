@@ -62,17 +62,21 @@ record Migrations(DatabaseOptions server, String schema) {
             found = level(connection);
         }
         if (found.build() > DataVersion.NEWEST + 1) {
-            throw new FlywayException("a release with data version " + found.build() + " has migrated it, but this build supports only up to version " + (DataVersion.NEWEST + 1) + ". Start that release");
+            throw new FlywayException("a release with data version " + found.build()
+                    + " has migrated it, but this build supports only up to version " + (DataVersion.NEWEST + 1)
+                    + ". Start that release");
         }
         if (found.build() > DataVersion.NEWEST) {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
-                    "a newer release has extended the schema {}. This release can use it, but only the" + " newer release can restore its backups",
+                    "a newer release has extended the schema {}. This release can use it, but only the"
+                            + " newer release can restore its backups",
                     schema);
         } else if (found.build() > 0 && found.build() < DataVersion.NEWEST && hasAnyAfter(found)) {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
-                    "extending the schema {}. The previous release can use it until the version switch, but" + " only this release can restore new backups",
+                    "extending the schema {}. The previous release can use it until the version switch, but"
+                            + " only this release can restore new backups",
                     schema);
         }
         int changes = apply(found, new Level(MigrationVersion.LATEST, DataVersion.NEWEST));

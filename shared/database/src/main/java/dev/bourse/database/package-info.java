@@ -1,5 +1,6 @@
 /**
- * The connection to PostgreSQL, and the changes of its schema at the start. Settings and SQL flow in, rows flow out.
+ * PostgreSQL access. Creates a connection pool from the settings, migrates the schema at startup, and dumps and
+ * restores tables for backups.
  */
 @NullMarked
 package dev.bourse.database;

@@ -110,8 +110,8 @@ class DatabaseIT {
         addAColumnAs(database, DataVersion.NEWEST + 2);
 
         assertThatThrownBy(() -> database.migrate("example").await())
-                .hasMessageContaining("has refused the tables of example")
-                .hasMessageContaining("a release with version " + (DataVersion.NEWEST + 2) + " has changed them");
+                .hasMessageContaining("rejected the migration of schema example")
+                .hasMessageContaining("a release with data version " + (DataVersion.NEWEST + 2) + " has migrated it");
     }
 
     /** That release did not record its build. */

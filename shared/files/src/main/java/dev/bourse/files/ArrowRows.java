@@ -133,7 +133,8 @@ final class ArrowRows implements RowSource {
 
     @Override
     public String toString() {
-        return "Feather" + (leftOut.isEmpty() ? "" : ", skipping columns of unsupported types: " + String.join(", ", leftOut));
+        return "Feather"
+                + (leftOut.isEmpty() ? "" : ", skipping columns of unsupported types: " + String.join(", ", leftOut));
     }
 
     /** Wraps a failure of the code that receives the rows, so that it is not taken for damage to the file. */

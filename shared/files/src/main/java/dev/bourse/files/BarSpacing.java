@@ -218,7 +218,8 @@ final class BarSpacing {
             notedLength = length;
             notes.add(
                     length == 0
-                            ? "the length of a single bar cannot be inferred, so its timestamp is" + " used as is (--bar-length)"
+                            ? "the length of a single bar cannot be inferred, so its timestamp is"
+                                    + " used as is (--bar-length)"
                             : "bars of " + text(length) + " (--bar-length) take effect at their close");
         }
     }

@@ -45,7 +45,8 @@ public enum Compression {
     }
 
     static String refusal(long limit, int maxRatio) {
-        return "the file decompresses to more than " + limit + " bytes, exceeding the limit of " + maxRatio + " times its size. If you trust it, raise --max-ratio or " + FileOptions.MAX_RATIO;
+        return "the file decompresses to more than " + limit + " bytes, exceeding the limit of " + maxRatio
+                + " times its size. If you trust it, raise --max-ratio or " + FileOptions.MAX_RATIO;
     }
 
     static Compression of(Path file) throws IOException {

@@ -48,7 +48,8 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names, b
                 : table(lines, rows, widths[widths.length / 2], separator, quote);
         return table.map(found -> new CsvDialect(separator, quote, found.skipped, found.names, aligned))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "the format is unknown, expected CSV, JSON, Parquet, Feather, DBN, LOBSTER or ITCH" + " 5.0, optionally compressed as gz, zst, xz or zip"));
+                        "the format is unknown, expected CSV, JSON, Parquet, Feather, DBN, LOBSTER or ITCH"
+                                + " 5.0, optionally compressed as gz, zst, xz or zip"));
     }
 
     /** Scores a separator by the number of cells that are a single number or time. A space is only the last resort. */

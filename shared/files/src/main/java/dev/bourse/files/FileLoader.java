@@ -64,8 +64,8 @@ final class FileLoader implements AutoCloseable {
         Optional<String> messages = LobsterReader.messagesOf(file.ownName());
         if (messages.isPresent()) {
             if (!file.hasNeighbour(messages.get())) {
-                throw new IOException(
-                        file.name() + ": the file has no timestamps, and needs " + messages.get() + " in the same directory");
+                throw new IOException(file.name() + ": the file has no timestamps, and needs " + messages.get()
+                        + " in the same directory");
             }
             return List.of("skipped, because it is read together with " + messages.get());
         }

@@ -47,7 +47,11 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
                 choice(settings, "data.file.time-unit", ReadHints.Unit.class),
                 choice(settings, "data.file.date-order", ReadHints.DateOrder.class),
                 choice(settings, "data.file.decimal-mark", ReadHints.DecimalMark.class),
-                parsed(settings, "data.file.bar-length", FileOptions::barLength, "a duration such as 5m, 1d, 1w or 1mo"),
+                parsed(
+                        settings,
+                        "data.file.bar-length",
+                        FileOptions::barLength,
+                        "a duration such as 5m, 1d, 1w or 1mo"),
                 choice(settings, "data.file.bar-time", ReadHints.BarStamp.class),
                 CalendarOptions.from(settings).calendar());
         return new FileOptions(

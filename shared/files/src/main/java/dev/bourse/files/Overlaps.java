@@ -65,8 +65,8 @@ final class Overlaps {
             for (Span other : others) {
                 Optional<String> conflict = span.conflictWith(other);
                 if (conflict.isPresent()) {
-                    throw new IllegalArgumentException(
-                            other.file + " contains " + symbols.apply(symbol) + " for the same period, " + conflict.get());
+                    throw new IllegalArgumentException(other.file + " contains " + symbols.apply(symbol)
+                            + " for the same period, " + conflict.get());
                 }
             }
             if (kept++ < MAX_SPANS) {
@@ -127,7 +127,8 @@ final class Overlaps {
             // Files of consecutive periods can both contain the moment at their boundary.
             boolean touches = first == other.last || last == other.first;
             return content.guessedSymbol() && other.content.guessedSymbol() && !touches
-                    ? Optional.of("judging by its name. They may or may not be the same instrument. Merge them" + " with --symbol, or analyse them separately")
+                    ? Optional.of("judging by its name. They may or may not be the same instrument. Merge them"
+                            + " with --symbol, or analyse them separately")
                     : Optional.empty();
         }
 

@@ -261,7 +261,8 @@ public final class Recording implements AutoCloseable {
 
     private static String detail(RecordVerdict verdict, RecordedSymbol symbol) {
         return switch (verdict) {
-            case PRICE_SCALE, PRICE_RANGE, SIZE_SCALE, SIZE_RANGE -> symbol + ", and the value cannot be represented at that precision";
+            case PRICE_SCALE, PRICE_RANGE, SIZE_SCALE, SIZE_RANGE ->
+                symbol + ", and the value cannot be represented at that precision";
             case DUPLICATE -> "another row has the same symbol, time and ID, but different values";
             case UNKNOWN_TRADE -> "the cancel's ID matches no trade in the preceding 24 hours";
             default -> "";

@@ -129,7 +129,8 @@ public final class SourceFile {
         boolean data =
                 new FileName(name).hasKnownExtension() && !NO_DATA.matcher(name).matches();
         if (!data) {
-            listener.understood(parent + "/" + name, List.of("skipped, because the name does not look like a data file"));
+            listener.understood(
+                    parent + "/" + name, List.of("skipped, because the name does not look like a data file"));
         }
         return data;
     }

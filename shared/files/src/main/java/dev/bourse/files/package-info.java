@@ -1,6 +1,6 @@
 /**
- * Reads recorded files of any format into a {@link dev.bourse.files.Recording}. Files, folders and archives flow in.
- * Ticks flow out in the order of their time, and each row that is dropped is reported.
+ * Reads market data files, directories and archives into a {@link dev.bourse.files.Recording}. The recording yields
+ * ticks in chronological order and reports every dropped row.
  */
 @NullMarked
 package dev.bourse.files;

@@ -104,14 +104,14 @@ final class DbnFilesTest {
     void damageIsRefusedWithItsRecordAndReason() {
         byte[] two = file(3, order('A'), order('T'));
 
-        assertRefused(Arrays.copyOf(two, two.length - 1), "record 2: the file is damaged or cut off");
-        assertRefused(Arrays.copyOf(two, 60), "the metadata is damaged or cut off");
-        assertRefused(file(4), "the version of DBN must be from 1 to 3, but is 4");
+        assertRefused(Arrays.copyOf(two, two.length - 1), "record 2: the file is damaged or truncated");
+        assertRefused(Arrays.copyOf(two, 60), "the metadata is damaged or truncated");
+        assertRefused(file(4), "the DBN version must be from 1 to 3, but is 4");
         assertRefused(
                 file(3, order('A'), order('X')),
                 "record 2: the action must be one of the letters ACMRTFN, but has the code 88");
         assertRefused(file(3, header(0xA0, 48, TIME)), "record 1: it has 48 bytes, but its type 160 needs 56");
-        assertRefused(file(3, header(0x77, 48, TIME)), "record 1: its type 119 is none of DBN");
+        assertRefused(file(3, header(0x77, 48, TIME)), "record 1: its type 119 is not defined in DBN");
         assertRefused(file(3, order('A').put(0, (byte) 0)), "record 1: its length is less than");
     }
 

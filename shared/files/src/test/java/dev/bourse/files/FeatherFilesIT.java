@@ -91,7 +91,7 @@ final class FeatherFilesIT {
     @Test
     void columnsOfOtherTypesAreNamed() throws IOException {
         assertThat(Reading.of("", folder.resolve("small.feather")).notes)
-                .contains("Feather, without columns of other types: structs, nothing, lists");
+                .contains("Feather, skipping columns of unsupported types: structs, nothing, lists");
     }
 
     @Test
@@ -113,7 +113,7 @@ final class FeatherFilesIT {
 
         assertThatThrownBy(() -> Reading.of("", Files.write(folder.resolve("cut.feather"), start)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("cut.feather: the file is cut off");
+                .hasMessageContaining("cut.feather: the file is truncated");
     }
 
     @Test

@@ -116,7 +116,7 @@ final class ForeignTablesTest {
 
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length - 20));
-        assertThatThrownBy(() -> Reading.of("", file)).hasMessageContaining("600000.csv.xz: the file is cut off");
+        assertThatThrownBy(() -> Reading.of("", file)).hasMessageContaining("600000.csv.xz: the file is truncated");
     }
 
     @Test

@@ -68,7 +68,7 @@ class HostileFilesTest {
 
     private static void assertRefused(Path file) {
         assertThatThrownBy(() -> Reading.of("", file))
-                .hasMessageContainingAll(file.toString(), "unpacks to more than 16777216 bytes", "--max-ratio");
+                .hasMessageContainingAll(file.toString(), "decompresses to more than 16777216 bytes", "--max-ratio");
     }
 
     /** One trade, and lines of blanks. */

@@ -67,7 +67,8 @@ final class MisreadingTest {
                         .mapToObj(row -> "/@" + row + ",5," + (1_000 + row * row))
                         .collect(Collectors.joining("", "time,price,volume", "")));
 
-        assertThatThrownBy(() -> Reading.of("", file)).hasMessageContaining("volume of the day so far or the size");
+        assertThatThrownBy(() -> Reading.of("", file))
+                .hasMessageContaining("cumulative daily volume or the trade size");
         assertThat(Reading.of("--columns size=", file).ticks).hasSize(10).allMatch(tick -> tick.endsWith(" 5 0"));
         assertThat(Reading.of("--columns size=volume", file).ticks.getLast()).endsWith(" 5 1081");
     }
@@ -76,7 +77,7 @@ final class MisreadingTest {
     void aTickerWhoseOpenChangesIsRefusedUntilTheUserDecides() throws IOException {
         Path file = write("abc.csv", "time,open,high,low,last/@1,2,4,1,3/@2,3,4,1,2");
 
-        assertThatThrownBy(() -> Reading.of("", file)).hasMessageContaining("close of a bar or a trade");
+        assertThatThrownBy(() -> Reading.of("", file)).hasMessageContaining("a bar close or a trade price");
         assertThat(Reading.of("--columns close=last", file).ticks).hasSize(8);
         assertThat(Reading.of("--columns price=last", file).ticks).hasSize(2);
     }
@@ -87,18 +88,18 @@ final class MisreadingTest {
             value = {
                 TRADES + "|" + BARS + "| as trades and not as bars",
                 TRADES + "| time,price,size,agg_trade_id/@1,5,3,1 | as trades and not as aggregated trades",
-                BARS + "| time,open,close/@0,5,6/@2,5,6/@4,5,6/@6,5,6/@8,5,6 | as bars of another length",
+                BARS + "| time,open,close/@0,5,6/@2,5,6/@4,5,6/@6,5,6/@8,5,6 | as bars of a different length",
                 "time,open,close/2025-03-04,5,6 |" + TRADES + "| as bars and not as trades",
                 "time,price,id/@1,5,7 | time,price,id,exchange/@1,5,7,N | as trades and not as trades of venues",
                 TRADES + "|" + TRADES + "| with the same values",
-                TRADES + "| time,price,size/@2,50,1 | by its name. They can be one instrument or two"
+                TRADES + "| time,price,size/@2,50,1 | judging by its name. They may or may not be the same"
             })
     void twoFilesOfOneSymbolAndTimeAreRefusedIfTheirSumIsInDoubt(String first, String second, String reason)
             throws IOException {
         Path[] files = {write("ABC_1.csv", first), write("ABC_2.csv", second)};
 
         assertThatThrownBy(() -> Reading.of("", files))
-                .hasMessageContainingAll("ABC_2.csv: ", "ABC_1.csv has ABC at the same time, " + reason);
+                .hasMessageContainingAll("ABC_2.csv: ", "ABC_1.csv contains ABC for the same period, " + reason);
     }
 
     @ParameterizedTest(name = "{0} and {2}")

@@ -61,11 +61,11 @@ final class RecordingTest {
 
     @ParameterizedTest(name = "{0} is rejected: {1}")
     @CsvSource(delimiter = '|', textBlock = """
-        03/04/2025,1,1           | ambiguous: '03/04/2025' can be 2025-04-03 or 2025-03-04
+        03/04/2025,1,1           | ambiguous: '03/04/2025' could be 2025-04-03 or 2025-03-04
         2025-10-26 02:30,1,1     | can be 2025-10-26T00:30:00Z or 2025-10-26T01:30:00Z
-        34200000,1,1             | can count from 1970 or from midnight
-        1741082405,"1,234",1     | ambiguous: '1,234' can be 1234 or 1.234
-        1.74108E+12,1,1          | has lost its seconds
+        34200000,1,1             | could be relative to 1970 or to midnight
+        1741082405,"1,234",1     | ambiguous: '1,234' could be 1234 or 1.234
+        1.74108E+12,1,1          | is missing its seconds
         2025-03-30 02:30,1,1     | does not exist
         2025-02-30,1,1           | time: '2025-02-30' is not a time
         1969-12-30,1,1           | time_range
@@ -97,10 +97,10 @@ final class RecordingTest {
 
     @ParameterizedTest(name = "{0} is refused: {1}")
     @CsvSource(delimiter = '|', textBlock = """
-        when,cost/1741082405,1                           | no column has the time. The columns are when, cost
-        time,price,price/1741082405,1,2                  | several columns have the name 'price'
-        time,is_snapshot,price,size/1741082405,true,1,2  | levels of an order book
-        1741082405,1.0521,1.0523                         | can be price and size, or bid and ask
+        when,cost/1741082405,1                           | no time column was found. The columns are when, cost
+        time,price,price/1741082405,1,2                  | several columns are named 'price'
+        time,is_snapshot,price,size/1741082405,true,1,2  | order book levels
+        1741082405,1.0521,1.0523                         | could be price and size, or bid and ask
         hello                                            | the format is unknown
         """)
     void aFileThatIsNotUnderstoodIsRefused(String lines, String reason) {
@@ -155,7 +155,7 @@ final class RecordingTest {
                         "2025-03-04T10:00:07Z X 3 1",
                         "2025-03-04T10:00:08Z X 4 1");
         assertThat(reading.rejects).containsExactly("2 malformed: the line is not valid JSON");
-        assertThat(reading.notes.getFirst()).startsWith("left out");
+        assertThat(reading.notes.getFirst()).startsWith("skipped");
     }
 
     @Test
@@ -210,7 +210,7 @@ final class RecordingTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
         time,price,side/@,1,0                             | a side of 0 is unknown
-        time,price,condition/@,1,AT                       | conditions are letters of the US tape
+        time,price,condition/@,1,AT                       | conditions are read as US tape codes
         time;price/@;18.250                               | a point in a number separates decimals
         time,price,type/@,1,open                          | 2 unknown_message
         date,time,price/20250304,34200,1/20250304,34275,1 | 2 ambiguous

@@ -114,7 +114,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
             throw new StartFailure("PostgreSQL cannot start in " + data + ":" + said + "\n"
                     + (said.contains(LOCK)
                             ? "Stop the server that uses this directory. If there is none, delete " + data.resolve(LOCK)
-                            : "Fix the cause and restart. If its files are damaged, move " + folder + " away and run './bourse restore BACKUPS --only=database'"));
+                            : "Fix the cause and restart. If its files are damaged, move " + folder
+                                    + " away and run './bourse restore BACKUPS --only=database'"));
         }
         return this;
     }

@@ -73,7 +73,9 @@ public final class EmbeddedRedis implements AutoCloseable {
             Path files = folder.resolve("data").resolve(APPEND_ONLY);
             throw new StartFailure("Redis cannot start in " + folder + ":" + said + "\n"
                     + (said.contains("check-aof")
-                            ? "Copy " + files + ", and run that program with " + files.resolve("appendonly.aof.manifest") + ". It is located next to " + ServerPrograms.redis() + ", and drops all changes after the damage. Or"
+                            ? "Copy " + files + ", and run that program with "
+                                    + files.resolve("appendonly.aof.manifest") + ". It is located next to "
+                                    + ServerPrograms.redis() + ", and drops all changes after the damage. Or"
                             : "Fix the cause and restart. If its files are damaged,")
                     + " move " + folder + " away and run './bourse restore BACKUPS --only=redis'");
         }

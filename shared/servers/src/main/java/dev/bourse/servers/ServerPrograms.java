@@ -54,7 +54,11 @@ final class ServerPrograms {
     }
 
     private static StartFailure otherVersion(Path data, String needed, Path program) {
-        return new StartFailure(("the database in %1$s was created by PostgreSQL %2$s, but %3$s is version %4$s, which" + " cannot read it. To keep the data, install version %2$s, for example with 'conda create" + " --prefix DIR --channel conda-forge postgresql=%2$s', and set %5$s=DIR, or convert the" + " database with pg_upgrade. To begin with an empty exchange, start Bourse in another" + " directory")
+        return new StartFailure(("the database in %1$s was created by PostgreSQL %2$s, but %3$s is version %4$s, which"
+                        + " cannot read it. To keep the data, install version %2$s, for example with 'conda create"
+                        + " --prefix DIR --channel conda-forge postgresql=%2$s', and set %5$s=DIR, or convert the"
+                        + " database with pg_upgrade. To begin with an empty exchange, start Bourse in another"
+                        + " directory")
                 .formatted(data, needed, program, majorVersion(program), VARIABLE));
     }
 
@@ -66,7 +70,9 @@ final class ServerPrograms {
         }
         Path program = Path.of(folder, "bin", "postgres").toAbsolutePath();
         if (!POSTGRES.check().test(program)) {
-            throw new StartFailure(VARIABLE + " must be a directory containing bin/postgres from " + POSTGRES.title() + (Installer.isRoot() ? " that the user nobody can run, such as one in /opt" : "") + ", but is '" + folder + "'");
+            throw new StartFailure(VARIABLE + " must be a directory containing bin/postgres from " + POSTGRES.title()
+                    + (Installer.isRoot() ? " that the user nobody can run, such as one in /opt" : "") + ", but is '"
+                    + folder + "'");
         }
         return List.of(program);
     }

@@ -102,7 +102,8 @@ enum ServerUser {
             return List.of();
         }
         if (!ServerProcess.HAS_LINUX_TOOLS) {
-            throw new StartFailure("Bourse does not run servers as root, and setpriv is not available to switch users." + " Start Bourse as another user, or set database.url and redis.url to external servers");
+            throw new StartFailure("Bourse does not run servers as root, and setpriv is not available to switch users."
+                    + " Start Bourse as another user, or set database.url and redis.url to external servers");
         }
         List<String> options =
                 new ArrayList<>(List.of("--reuid=" + id, "--regid=" + id, "--clear-groups", "--no-new-privs"));

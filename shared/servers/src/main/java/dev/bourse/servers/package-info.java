@@ -1,6 +1,6 @@
 /**
- * Real Redis and PostgreSQL servers as child processes, for {@code ./bourse run} and the tests. A folder for their data
- * flows in, the address of a running server flows out. In production, the settings name other servers.
+ * Runs real Redis and PostgreSQL servers as child processes for {@code ./bourse run} and the tests. Takes a data
+ * directory and returns the server's address. Production deployments configure external servers instead.
  */
 @NullMarked
 package dev.bourse.servers;

@@ -134,8 +134,9 @@ class ConfigurationStoreIT {
                                 "anna",
                                 OptionalLong.empty())
                         .await())
-                .isEqualTo(new Refused(List.of("web.max-sockets cannot be checked, because no running process reads it,"
-                        + " start one, or use './bourse config set'")));
+                .isEqualTo(new Refused(
+                        List.of("web.max-sockets cannot be validated, because no running process reads it. Start"
+                                + " one, or use './bourse config set'")));
         assertThat(unchecked.read().await()).isEqualTo(Configuration.EMPTY);
     }
 
@@ -148,8 +149,8 @@ class ConfigurationStoreIT {
         assertThat(set("participants.seed", "4"))
                 .isEqualTo(new Changed(
                         2,
-                        List.of("participants.seed does not change in test-1, which has its own value from"
-                                + " --participants.seed")));
+                        List.of("participants.seed does not change in test-1, which overrides it with a value"
+                                + " from --participants.seed")));
         assertThat(set("web.max-sockets", "8081"))
                 .isEqualTo(new Changed(
                         3,

@@ -70,7 +70,7 @@ class PowerCutIT {
         try (EmbeddedPostgres first = postgres().start()) {
             assertThatThrownBy(postgres()::start)
                     .isInstanceOf(StartFailure.class)
-                    .hasMessageContainingAll("(PID " + first.pid() + ")", "End the server that uses this folder");
+                    .hasMessageContainingAll("(PID " + first.pid() + ")", "Stop the server that uses this directory");
             assertThat(EmbeddedPostgres.running(database).map(EmbeddedPostgres::url))
                     .contains(first.url());
         }

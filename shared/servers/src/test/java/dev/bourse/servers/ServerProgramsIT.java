@@ -30,7 +30,7 @@ class ServerProgramsIT {
         assertThatThrownBy(() -> EmbeddedPostgres.at(folder, FreePorts.tcp()))
                 .isInstanceOf(StartFailure.class)
                 .hasMessageContainingAll(
-                        "is of PostgreSQL 14", "is of version " + created, "postgresql=14", "BOURSE_POSTGRES");
+                        "was created by PostgreSQL 14", "is version " + created, "postgresql=14", "BOURSE_POSTGRES");
     }
 
     @Test

@@ -4,20 +4,20 @@ import dev.bourse.market.message.Signal;
 import java.math.BigDecimal;
 import java.util.Optional;
 
-/** Receives what happens in a backtest, in the order of time. Times are milliseconds since 1970. */
+/** Receives backtest events in chronological order. Times are milliseconds since 1970. */
 public interface BacktestListener {
-    /** An order has traded. The account now has this position of the instrument. */
+    /** Called for each fill, with the resulting position in the instrument. */
     void filled(Fill fill, BigDecimal position);
 
-    /** An interval with prices has ended. */
+    /** Called at the end of each interval that had price data. */
     void valued(Valuation valuation);
 
-    /** Something has happened to an order. For a trade, this follows {@link #filled}. */
+    /** Called when an order's status changes. For a trade, this follows {@link #filled}. */
     default void ordered(OrderStatus status) {
         // Tables and reports need only the trades.
     }
 
-    /** A position has changed without a fill, by a split. */
+    /** Called when a split changes a position. */
     default void converted(String symbol, BigDecimal position) {
         // The next fill has the position too.
     }
@@ -27,9 +27,9 @@ public interface BacktestListener {
         /** The order rested in the book. */
         MAKER,
         TAKER,
-        /** The exchange has placed it, because the account was below its maintenance margin. */
+        /** The exchange placed the order because the account was below its maintenance margin. */
         LIQUIDATION,
-        /** Its instrument has ended. */
+        /** The position was settled in cash because the instrument expired or its data ended. */
         SETTLEMENT
     }
 
@@ -51,12 +51,12 @@ public interface BacktestListener {
             Optional<Signal> signal) {}
 
     /**
-     * The account after all prices before a time.
+     * The account's value, based on all prices before {@code time}.
      *
      * @param equity the cash plus the value of all positions at their last prices
      * @param exposure the value of long and short positions together
      * @param drawdown the distance of the equity from its highest value so far
-     * @param benchmark what the cash of the start would be worth in the benchmark
+     * @param benchmark what the starting cash would be worth in the benchmark
      */
     record Valuation(
             long time,

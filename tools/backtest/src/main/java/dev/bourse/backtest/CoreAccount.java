@@ -185,7 +185,8 @@ final class CoreAccount extends OutputObserver {
         rejection = RejectReason.NULL_VAL;
         exchange.send(length);
         if (rejection != RejectReason.NULL_VAL) {
-            throw new IllegalArgumentException("the exchange rejected " + what + " at " + Instant.ofEpochMilli(exchange.now() / 1_000) + ": " + OwnOrders.wireName(rejection));
+            throw new IllegalArgumentException("the exchange rejected " + what + " at "
+                    + Instant.ofEpochMilli(exchange.now() / 1_000) + ": " + OwnOrders.wireName(rejection));
         }
     }
 

@@ -410,7 +410,10 @@ public final class FileMarket {
                 .map(venue -> strike.worthAt(venue.holding().price()))
                 .findFirst()
                 .or(() -> Optional.of(option.holding().price()).filter(price -> isCurrent(option, ending.time() - 1)))
-                .orElseThrow(() -> new IllegalArgumentException("the option " + option.holding().instrument().symbol() + " cannot be valued at its expiry on " + date(ending.time() - 1) + ". Add a price for that day, or prices of " + strike.underlying() + " without a split"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the option " + option.holding().instrument().symbol() + " cannot be valued at its expiry on "
+                                + date(ending.time() - 1) + ". Add a price for that day, or prices of "
+                                + strike.underlying() + " without a split"));
     }
 
     /** Whether an instrument has had a price on the day of a time. */

@@ -198,7 +198,8 @@ final class FileVenue implements OrderRoute {
         int max = CorporateAction.MAX_SHARES;
         if (grid.offset() != 0 || ratio > max || ratio * max < 1) {
             throw new IllegalArgumentException(
-                    "a split must be from 1:" + max + " to " + max + ":1 with prices above 0, but the split of " + holding.instrument().symbol() + " is " + newShares + ":" + oldShares);
+                    "a split must be from 1:" + max + " to " + max + ":1 with prices above 0, but the split of "
+                            + holding.instrument().symbol() + " is " + newShares + ":" + oldShares);
         }
         // The nearest ratio that the core takes, such as 1 for 3 where a file has 0.333333.
         int by = IntStream.rangeClosed(1, (int) Math.min(max, max / ratio))

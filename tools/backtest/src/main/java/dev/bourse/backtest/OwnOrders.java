@@ -515,7 +515,8 @@ final class OwnOrders extends OutputObserver implements OrderListener {
         }
         refusals.forEach((reason, count) -> warnings.add("Orders " + reason + ": " + count + "."));
         if (cut > 0) {
-            warnings.add("Orders reduced by more than 10% because of insufficient equity: " + cut + ". See --cash and --leverage.");
+            warnings.add("Orders reduced by more than 10% because of insufficient equity: " + cut
+                    + ". See --cash and --leverage.");
         }
         return warnings;
     }

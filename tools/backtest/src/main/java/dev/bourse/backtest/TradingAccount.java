@@ -255,7 +255,8 @@ public final class TradingAccount {
         closeDay();
         List<String> warnings = new ArrayList<>();
         if (ruinedAt != Long.MAX_VALUE) {
-            warnings.add("The account was wiped out on " + terms.calendar().dateOf(Instant.ofEpochMilli(ruinedAt)) + ": its equity fell to 0 or less.");
+            warnings.add("The account was wiped out on " + terms.calendar().dateOf(Instant.ofEpochMilli(ruinedAt))
+                    + ": its equity fell to 0 or less.");
         }
         warnings.addAll(aboutOrders);
         if (hasBorrowed) {

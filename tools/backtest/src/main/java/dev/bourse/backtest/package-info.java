@@ -1,7 +1,7 @@
 /**
- * Trades a strategy in the core of the exchange, in virtual time. Orders flow into a
- * {@link dev.bourse.backtest.Broker}, whose market is a crowd, a replay or a {@link dev.bourse.backtest.FileMarket}.
- * Fills, equity and measures flow out.
+ * Runs a strategy against the exchange core in virtual time. A {@link dev.bourse.backtest.Broker} executes orders
+ * against simulated traders, a replay or a {@link dev.bourse.backtest.FileMarket}, and reports fills, equity and
+ * performance metrics.
  */
 @NullMarked
 package dev.bourse.backtest;

@@ -316,7 +316,7 @@ class FileMarketTest implements BacktestListener {
         bar(100, 100, 10, 10);
 
         assertThat(events).containsExactly("1: -100 at 100", "2: 100 at 210", "3: insufficient-margin");
-        assertThat(market.finish().warnings().getFirst()).startsWith("The account was ruined on 1970-01-02");
+        assertThat(market.finish().warnings().getFirst()).startsWith("The account was wiped out on 1970-01-02");
     }
 
     @Test

@@ -75,13 +75,20 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "How long to send ticks (default: at least 60, or just long enough for the faults with" + " --short).")
+            description = "How long to send ticks (default: at least 60, or just long enough for the faults with"
+                    + " --short).")
     private @Nullable Integer seconds;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Ticks per second (default: 100000, or 1000 with --short).")
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Ticks per second (default: 100000, or 1000 with --short).")
     private @Nullable Integer rate;
 
-    @Option(names = "--symbols", paramLabel = "N", description = "Number of instruments (default: 512, or 32 with --short).")
+    @Option(
+            names = "--symbols",
+            paramLabel = "N",
+            description = "Number of instruments (default: 512, or 32 with --short).")
     private @Nullable Integer symbols;
 
     @Option(
@@ -108,10 +115,14 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(
             names = "--freqtrade",
             paramLabel = "DIR",
-            description = "Installed freqtrade checkout for the real-bots scenario. Uses the Python in its .venv," + " or else on the PATH.")
+            description = "Installed freqtrade checkout for the real-bots scenario. Uses the Python in its .venv,"
+                    + " or else on the PATH.")
     private @Nullable Path freqtrade;
 
-    @Option(names = "--hummingbot", paramLabel = "DIR", description = "Installed Hummingbot checkout, used in the same way as --freqtrade.")
+    @Option(
+            names = "--hummingbot",
+            paramLabel = "DIR",
+            description = "Installed Hummingbot checkout, used in the same way as --freqtrade.")
     private @Nullable Path hummingbot;
 
     @Option(names = "--trace", description = "Print a trace of simulation events.")

@@ -1,6 +1,6 @@
 /**
- * The failure suite, which kills, freezes, disconnects and replaces real processes under load. Scenarios flow in. The
- * results, compared with the expected ones, flow out.
+ * The failure suite, which kills, pauses, disconnects and replaces real processes under load. Runs each scenario and
+ * compares its results with the expected results.
  */
 @NullMarked
 package dev.bourse.chaos;

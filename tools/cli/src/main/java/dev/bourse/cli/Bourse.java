@@ -51,7 +51,9 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = 1,
         footer = {
             "",
-            "Pass settings as options (--web.port=8081), as environment variables (BOURSE_WEB_PORT) or in a" + " file (--config FILE). See './bourse run --help' for a list. BOURSE_HEAP sets the maximum heap" + " size per process (default: 1g), and BOURSE_JAVA_OPTIONS adds JVM flags."
+            "Pass settings as options (--web.port=8081), as environment variables (BOURSE_WEB_PORT) or in a"
+                    + " file (--config FILE). See './bourse run --help' for a list. BOURSE_HEAP sets the maximum heap"
+                    + " size per process (default: 1g), and BOURSE_JAVA_OPTIONS adds JVM flags."
         })
 public final class Bourse implements Runnable {
     /** The commands under their headings in the help. */

@@ -1,6 +1,6 @@
 /**
- * The command line of Bourse. Arguments flow in, and each command hands its work to a group or a tool. Text and an exit
- * code flow out.
+ * The Bourse CLI. Parses arguments, delegates to a verticle group or a tool, prints the result and returns an exit
+ * code.
  */
 @NullMarked
 package dev.bourse.cli;

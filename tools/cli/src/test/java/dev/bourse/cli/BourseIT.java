@@ -101,31 +101,31 @@ class BourseIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         statsu                  | 1 | 'statsu' is not a command, did you mean status?
-        launch                  | 1 | 'launch' is not a command, './bourse --help' lists them
-        start                   | 1 | start needs a group after it: all, demo, data, state,
+        launch                  | 1 | 'launch' is not a command, see './bourse --help'
+        start                   | 1 | start requires a group: all, demo, data, state,
         start dta               | 1 | GROUP must be one of data, state,
-        start exchange --node=3 | 1 | '3' is not a node, there are 0, 1 and 2
+        start exchange --node=3 | 1 | '3' is not a node, expected 0, 1 or 2
         start web --node=1      | 1 | --node is not allowed for web, only the exchange has nodes
-        start --web.port=1 all  | 1 | '--web.port=1' is not allowed before all, give it after it
+        start --web.port=1 all  | 1 | '--web.port=1' is not allowed before all, move it after the subcommand
         start all --history=2   | 1 | --history: must be 0 to 1 processes, but is 2
         start all --state.bar=x | 1 | --state.bar is not known, did you mean --state.bars?
-        run --feed              | 1 | --feed needs FILE after it, './bourse run --help' shows how
-        run --feed=/no/x        | 1 | the feed '/no/x' is no file that can be read, check its name
-        config                  | 1 | config needs one of these after it: export, get,
-        config set              | 1 | set needs KEY=VALUE after it, './bourse config set --help' shows how
+        run --feed              | 1 | --feed requires FILE, see './bourse run --help'
+        run --feed=/no/x        | 1 | the feed '/no/x' is not a readable file, check the path
+        config                  | 1 | config requires a subcommand: export, get,
+        config set              | 1 | set requires KEY=VALUE, see './bourse config set --help'
         config get --redis.x=1  | 1 | --redis.x is not known
-        engine put id           | 1 | put needs FILE after it
+        engine put id           | 1 | put requires FILE
         status --partitons      | 1 | '--partitons' is not an option of status, did you mean --partitions?
         status now              | 1 | unexpected argument 'now', see './bourse status --help'
-        restore archive         | 1 | archive has no complete backup, name a folder that './bourse backup' has written
+        restore archive         | 1 | archive contains no complete backup, specify a directory written by
         restore /no/x /no/y     | 1 | /no/x
-        analyse                 | 2 | analyse needs FILE after it, './bourse analyse --help' shows how
+        analyse                 | 2 | analyse requires FILE, see './bourse analyse --help'
         backtest x              | 2 | backtest needs --strategy with a .py file, or one --engine
         sql x --format=xml      | 2 | --format must be one of table, csv, json, parquet, but is 'xml'
         sql x --folder=/no/x    | 1 | there is no history in '/no/x'
         match /no/x             | 1 | /no/x: No such file or directory
-        export node file        | 1 | export was removed. './bourse replay' reads the directory of a node
-        journal file --seed=2   | 1 | journal was removed. './bourse run' trades a simulated market
+        export node file        | 1 | export was removed. Use './bourse replay' to read a node's directory
+        journal file --seed=2   | 1 | journal was removed. Use './bourse run' to start a simulated market
         replay /no/x            | 1 | /no/x: No such file or directory
         """)
     void aMistakeIsOneLineOnStandardError(String arguments, int code, String beginning) {

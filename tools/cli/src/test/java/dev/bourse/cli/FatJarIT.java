@@ -62,8 +62,9 @@ class FatJarIT {
 
             assertThat(result.code()).isEqualTo(1);
             assertThat(result.err())
-                    .containsExactly("bourse: port " + taken.getLocalPort() + " on 127.0.0.1 is taken, end what listens"
-                            + " there or choose another with --management.port=PORT");
+                    .containsExactly("bourse: port " + taken.getLocalPort()
+                            + " on 127.0.0.1 is in use, stop the process that is using it or choose another"
+                            + " port with --management.port=PORT");
         }
     }
 

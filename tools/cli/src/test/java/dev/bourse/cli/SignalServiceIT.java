@@ -89,7 +89,7 @@ class SignalServiceIT {
         shell("./bourse backup backups && ./bourse verify backups");
         kill();
         shell("rm -r data .bourse && ./bourse restore backups");
-        assertRejected("calendar: is continuous, but the analysis in data/analysis", HTTP);
+        assertRejected("calendar: is continuous, but the pipeline state in data/analysis", HTTP);
 
         MarketApi restored = start(HTTP, CALENDAR);
         trade("2026-03-03T14:32:00Z", 107);

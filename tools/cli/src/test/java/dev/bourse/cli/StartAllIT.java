@@ -49,11 +49,11 @@ class StartAllIT {
             assertThat(second.code()).isEqualTo(1);
             assertThat(second.err()).hasSize(2);
             assertThat(second.err().getFirst())
-                    .startsWith("bourse: port " + port + " on 127.0.0.1 (management of data-1) is taken by data-1 of"
-                            + " Bourse ");
+                    .startsWith("bourse: port " + port
+                            + " on 127.0.0.1 (management port of data-1) is in use by data-1 of Bourse ");
 
             ProcessHandle.of(processes.getLast()).orElseThrow().destroyForcibly();
-            assertThat(lineWith(out, "ended by signal 9")).contains("restarting in");
+            assertThat(lineWith(out, "exited on signal 9")).contains("restarting in");
             lineWith(out, "is up after");
 
             // Both processes and Redis.
@@ -80,10 +80,11 @@ class StartAllIT {
             supervisor.toHandle().destroy();
 
             lineWith(out, "stopping " + groups.size() + " process");
-            lineWith(out, "all processes have ended");
+            lineWith(out, "all processes have exited");
             assertThat(supervisor.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(children).hasSize(groups.size() + 1).noneMatch(ProcessHandle::isAlive);
-            assertThat(Files.readString(folder.resolve("data-1.log"))).contains("ending, since the supervisor says so");
+            assertThat(Files.readString(folder.resolve("data-1.log")))
+                    .contains("exiting, because the supervisor requested it");
         } finally {
             supervisor.destroyForcibly();
         }

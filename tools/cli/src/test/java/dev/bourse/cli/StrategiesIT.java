@@ -95,7 +95,7 @@ class StrategiesIT {
 
         assertThat(result.code()).isOne();
         assertThat(String.join("\n", result.out()))
-                .containsSubsequence("own.py\", line 5, in on_bar", "ZeroDivisionError", "own.py has ended")
+                .containsSubsequence("own.py\", line 5, in on_bar", "ZeroDivisionError", "own.py exited")
                 .doesNotContain("simulation.py");
         assertThat(folder.resolve("thrown")).isEmptyDirectory();
     }
@@ -109,7 +109,7 @@ class StrategiesIT {
 
         assertThat(result.code()).isOne();
         assertThat(String.join("\n", result.out()))
-                .containsSubsequence("own.py\", line 5 in on_bar", "own.py has not answered within 10 s");
+                .containsSubsequence("own.py\", line 5 in on_bar", "own.py did not respond within 10 s");
     }
 
     private static void sweep(String out, int jobs) {

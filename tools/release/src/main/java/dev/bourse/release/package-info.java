@@ -1,7 +1,6 @@
 /**
- * Makes a release of a built tree. The jars and Maven's list of their libraries flow in. The notices, the container
- * image, the clients' packages, the bill of materials and the checksums flow out, into {@code target/release}. Nothing
- * is uploaded.
+ * Packages a release from the built jars and Maven's dependency list. Writes the license notices, container image,
+ * client packages, bill of materials and checksums to {@code target/release}. Nothing is uploaded.
  */
 @NullMarked
 package dev.bourse.release;

@@ -139,7 +139,7 @@ class NoisyNeighbourIT {
                     .filter(opened -> Strangers.status(opened) == 101)
                     .limit(SHARE + 1)
                     .toList();
-            assertThat(Strangers.untilSocketClosed(sockets.getFirst())).contains("can have 10 WebSockets");
+            assertThat(Strangers.untilSocketClosed(sockets.getFirst())).contains("can have at most 10 WebSockets");
             Strangers.untilClosed(binary.open(SHARE + 1, "").getFirst());
 
             trade(socket);

@@ -122,11 +122,11 @@ class OtherGroupsAuditIT {
 
         assertThatThrownBy(() -> record(ann, report.copy().put("call", "changeRole")))
                 .hasMessageContaining("queryHistory");
-        assertThatThrownBy(() -> record("forged", report)).hasMessageContaining("does not record");
+        assertThatThrownBy(() -> record("forged", report)).hasMessageContaining("did not record");
         assertThatThrownBy(() -> ReadLog.at(vertx, Optional::empty)
                         .record(ann, CLIENT, new Api.ReportedRead(report))
                         .await())
-                .hasMessageContaining("the gateway does not answer");
+                .hasMessageContaining("the gateway is not responding");
         assertThat(entries("user=ann"))
                 .filteredOn(entry -> entry.getString("address").equals(CLIENT.toString()))
                 .map(entry -> entry.getString("call") + " " + entry.getJsonObject("parameters"))

@@ -103,7 +103,7 @@ class MarketSettingsTest {
         --identity.answer=accept | identity.answer: is not allowed, because a real market runs no simulators
         --data.feed=generator    | data.feed: 'generator' is not allowed in a real market
         --trading.enabled=false  | trading.enabled: 'false' is not allowed with --market
-        --calendar=continuous    | calendar: is not allowed, because the market file has the calendar
+        --calendar=continuous    | calendar: is not allowed, because the market file already defines the calendar
         """)
     void aRealMarketRefuses(String setting, String fault) throws IOException {
         assertThat(withFile("calendar: us-equities", setting).faults()).anyMatch(found -> found.startsWith(fault));

@@ -1,6 +1,6 @@
 /**
- * Parsers for the formats of ticks. The bytes of a line or message come in, and its ticks and a verdict go out. Uses no
- * files, clocks or threads.
+ * Tick parsers. Each takes the bytes of a line or message, emits its ticks and reports whether the record was valid.
+ * The parsers use no files, clocks or threads.
  */
 @NullMarked
 package dev.bourse.files.format;

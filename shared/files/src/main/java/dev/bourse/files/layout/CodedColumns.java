@@ -219,7 +219,8 @@ final class CodedColumns {
             notes.accept("numeric and word conditions are ignored; only US tape condition codes are applied");
             return 0;
         }
-        notes.accept("conditions are read as US tape codes, some of which do not update prices (--columns conditions=)");
+        notes.accept(
+                "conditions are read as US tape codes, some of which do not update prices (--columns conditions=)");
         return SaleConditions.flags(row.bytes(), row.from(column), row.to(column));
     }
 

@@ -18,13 +18,17 @@ final class ColumnTrends {
             List<Boolean> rises = changes(layout, rows, layout.column(ColumnRole.SIZE));
             if (rises.size() >= MIN_STEPS && rises.stream().distinct().count() == 1) {
                 String name = layout.name(ColumnRole.SIZE);
-                throw new IllegalArgumentException("'" + name + "' is monotonic, so it could be the cumulative daily volume or the trade size." + " Choose with --columns size= or --columns size=" + name);
+                throw new IllegalArgumentException(
+                        "'" + name + "' is monotonic, so it could be the cumulative daily volume or the trade size."
+                                + " Choose with --columns size= or --columns size=" + name);
             }
         }
         if (layout.openOfTheDay() != Layout.NONE
                 && 3 * changes(layout, rows, layout.openOfTheDay()).size() > rows.size()) {
             String name = layout.name(ColumnRole.PRICE);
-            throw new IllegalArgumentException("the open changes from row to row, so '" + name + "' could be a bar close or a trade price. Choose with --columns close=" + name + " or --columns price=" + name);
+            throw new IllegalArgumentException("the open changes from row to row, so '" + name
+                    + "' could be a bar close or a trade price. Choose with --columns close=" + name
+                    + " or --columns price=" + name);
         }
     }
 

@@ -77,7 +77,8 @@ final class DateText {
         if (order.isEmpty() && !found(date, "m", "d").equals(found(date, "d", "m"))) {
             throw new InvalidRow(
                     RecordVerdict.AMBIGUOUS,
-                    "'" + date.group() + "' could be " + found(date, "m", "d").date() + " or " + found(date, "d", "m").date() + ", choose with --date-order dmy or mdy");
+                    "'" + date.group() + "' could be " + found(date, "m", "d").date() + " or "
+                            + found(date, "d", "m").date() + ", choose with --date-order dmy or mdy");
         }
         return Optional.of(
                 order.orElse(DateOrder.DMY) == DateOrder.DMY ? found(date, "m", "d") : found(date, "d", "m"));

@@ -137,7 +137,8 @@ final class Layout {
 
     /** Why the layout is not usable. */
     String problem() {
-        return problems.getFirst() + ". The columns are " + String.join(", ", names) + ". Map them with an option such as --columns time=ts,price=p,size=q";
+        return problems.getFirst() + ". The columns are " + String.join(", ", names)
+                + ". Map them with an option such as --columns time=ts,price=p,size=q";
     }
 
     private boolean assign(ColumnRole role, String written) {

@@ -77,7 +77,8 @@ final class NumberText {
         if (mark.isEmpty() && bare.contains(",") && markOf(bare).isEmpty()) {
             throw new InvalidRow(
                     RecordVerdict.AMBIGUOUS,
-                    "'" + text + "' could be " + bare.replace(",", "") + " or " + bare.replace(',', '.') + ", choose with --decimal-mark point or comma");
+                    "'" + text + "' could be " + bare.replace(",", "") + " or " + bare.replace(',', '.')
+                            + ", choose with --decimal-mark point or comma");
         }
         byte[] digits = (comma ? bare.replace(".", "").replace(',', '.') : bare.replace(",", ""))
                 .getBytes(StandardCharsets.US_ASCII);

@@ -141,7 +141,8 @@ public final class RowReader {
         }
         if (shape.adjusted != Layout.NONE
                 && !row.text(shape.adjusted).equals(row.text(shape.layout.column(ColumnRole.CLOSE)))) {
-            notes.accept(DOUBT + "The column " + shape.names.get(shape.adjusted) + " is not used, and there is no dividend column, so returns exclude dividends.");
+            notes.accept(DOUBT + "The column " + shape.names.get(shape.adjusted)
+                    + " is not used, and there is no dividend column, so returns exclude dividends.");
             shape.adjusted = Layout.NONE;
         }
         if (!shape.hasReceiveTime) {

@@ -217,7 +217,8 @@ final class RowTicks {
         if (!PriceRules.isConsistent(open, high, low, close)) {
             throw new InvalidRow(
                     RecordVerdict.PRICE_RANGE,
-                    "open and close are not between low and high. If the columns are in a different order," + " map them with --columns");
+                    "open and close are not between low and high. If the columns are in a different order,"
+                            + " map them with --columns");
         }
         for (BarPrice part : BarPrice.inOrder(close.compareTo(open) >= 0)) {
             ColumnRole role = ColumnRole.valueOf(part.name());

@@ -1,7 +1,7 @@
 /**
- * Understands the tables of venues and vendors: the meaning of their columns, and how times and numbers are written.
- * Rows of text flow into a {@link dev.bourse.files.layout.Survey}, and then into the reader that it creates. Ticks flow
- * out, or the reason why a row has none.
+ * Detects the column roles, timestamp format and number format of venue and vendor files. A
+ * {@link dev.bourse.files.layout.Survey} examines the rows and creates a reader, which converts each row to ticks or
+ * reports why it was rejected.
  */
 @NullMarked
 package dev.bourse.files.layout;

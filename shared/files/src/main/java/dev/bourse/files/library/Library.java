@@ -27,7 +27,8 @@ public enum Library {
      */
     public void require(String format) throws IOException {
         if (!installed) {
-            throw new IOException(format + " needs the library " + title + ", which this installation does not include. Use the full archive, bourse-VERSION.tar.gz");
+            throw new IOException(format + " needs the library " + title
+                    + ", which this installation does not include. Use the full archive, bourse-VERSION.tar.gz");
         }
     }
 }

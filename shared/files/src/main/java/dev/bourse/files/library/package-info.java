@@ -1,4 +1,4 @@
-/** The large libraries behind some formats: whether this installation has them, and how DuckDB is opened. */
+/** Checks whether the large optional libraries behind some file formats are installed, and opens DuckDB. */
 @NullMarked
 package dev.bourse.files.library;
 

@@ -1,6 +1,6 @@
 /**
- * Results of the records that feeds read. Records and symbols come in. Verdicts, counts, the newest rejections and
- * instruments go out.
+ * Tracks the outcome of each record that a feed reads. Resolves symbols to instruments, counts accepted and rejected
+ * records, and keeps the latest rejections.
  */
 @NullMarked
 package dev.bourse.files.record;

@@ -162,7 +162,8 @@ final class BinanceEvents {
 
     private static void refuseGap(Feed feed, long millis) throws IOException {
         if (feed.gap != null && millis - WAIT_MILLIS > feed.gap.millis) {
-            throw new IOException("line " + feed.gap.line + ": the updates " + (feed.lastUpdate + 1) + " to " + (firstUpdate(feed.gap.data) - 1) + " are missing, and no order book snapshot follows");
+            throw new IOException("line " + feed.gap.line + ": the updates " + (feed.lastUpdate + 1) + " to "
+                    + (firstUpdate(feed.gap.data) - 1) + " are missing, and no order book snapshot follows");
         }
     }
 

@@ -105,8 +105,8 @@ final class BitstampEvents {
                     market.countVenueTrade();
                 }
                 if (into.size() > ShadowMarket.MAX_ORDERS) {
-                    throw new IllegalArgumentException(
-                            "the trade lists contain more than " + ShadowMarket.MAX_ORDERS + " trades. Specify fewer files");
+                    throw new IllegalArgumentException("the trade lists contain more than " + ShadowMarket.MAX_ORDERS
+                            + " trades. Specify fewer files");
                 }
             } catch (IllegalArgumentException damaged) {
                 throw NumberedLines.damage(lines.number(), damaged);

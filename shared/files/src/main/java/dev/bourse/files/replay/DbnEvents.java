@@ -78,7 +78,8 @@ final class DbnEvents {
             throw new IOException("record " + dbn.number() + ": " + damaged.getMessage(), damaged);
         }
         if (!usable) {
-            throw new IOException("it is " + dbn + ", which contains no order book. Expected mbo, mbp-1, mbp-10, tbbo or status");
+            throw new IOException(
+                    "it is " + dbn + ", which contains no order book. Expected mbo, mbp-1, mbp-10, tbbo or status");
         }
     }
 
@@ -124,7 +125,8 @@ final class DbnEvents {
         long price = dbn.price() == DbnReader.NO_PRICE ? 0 : dbn.price();
         OrderRecord row = new OrderRecord(dbn.action(), dbn.side(), dbn.orderId(), price, dbn.size(), dbn.flags());
         if (row.has(DbnReader.TOP_OF_BOOK)) {
-            throw new IllegalArgumentException("it is a top-of-book level, not an order. Use this dataset's mbp-1 schema");
+            throw new IllegalArgumentException(
+                    "it is a top-of-book level, not an order. Use this dataset's mbp-1 schema");
         }
         if (dbn.eventTime() != trading.heldTime) {
             applyHeld(book, trading);

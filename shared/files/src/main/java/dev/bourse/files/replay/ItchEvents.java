@@ -65,7 +65,8 @@ final class ItchEvents {
         char type = message.type();
         int length = ItchMessage.lengthOf(type);
         if (length == 0) {
-            throw new IllegalArgumentException("its type has the code " + (int) type + ", which ITCH 5.0 does not define");
+            throw new IllegalArgumentException(
+                    "its type has the code " + (int) type + ", which ITCH 5.0 does not define");
         }
         if (!message.isValid()) {
             throw new IllegalArgumentException(

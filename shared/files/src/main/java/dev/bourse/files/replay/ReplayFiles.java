@@ -30,8 +30,7 @@ import java.util.TreeSet;
  * read and checked at once, so a replay never meets damage.
  */
 public final class ReplayFiles {
-    private static final String FORMATS =
-            "ITCH 5.0, LOBSTER, DBN, Bitstamp order events or Binance messages";
+    private static final String FORMATS = "ITCH 5.0, LOBSTER, DBN, Bitstamp order events or Binance messages";
 
     private final FileOptions options;
     private final SpooledRecording recording;
@@ -97,21 +96,25 @@ public final class ReplayFiles {
             });
         }
         if (options.hints().date().isPresent() && !needsDate) {
-            throw new IOException("--date applies only to ITCH and LOBSTER. This recording's timestamps already include dates");
+            throw new IOException(
+                    "--date applies only to ITCH and LOBSTER. This recording's timestamps already include dates");
         }
         if (options.hints().symbol().isPresent() && !needsSymbol) {
-            throw new IOException("--symbol applies only to Bitstamp and LOBSTER. Use --symbols to select from this recording");
+            throw new IOException(
+                    "--symbol applies only to Bitstamp and LOBSTER. Use --symbols to select from this recording");
         }
         recording.finish(market, notes);
         Set<String> missing = new TreeSet<>(symbols);
         recording.listings().forEach(listing -> missing.remove(listing.symbol()));
         if (!missing.isEmpty()) {
-            throw new IOException("--symbols: the recording has no orders for " + String.join(", ", missing) + (market.passedOver().isEmpty()
+            throw new IOException("--symbols: the recording has no orders for " + String.join(", ", missing)
+                    + (market.passedOver().isEmpty()
                             ? ""
                             : ". Its symbols include " + String.join(", ", market.passedOver())));
         }
         if (recording.listings().isEmpty()) {
-            throw new IOException(String.join(" ", recording.notes()) + " The recording therefore has no orders to replay.");
+            throw new IOException(
+                    String.join(" ", recording.notes()) + " The recording therefore has no orders to replay.");
         }
     }
 
@@ -158,7 +161,8 @@ public final class ReplayFiles {
             return "LOBSTER levels, which are read only together with " + messages.get();
         }
         if (messages.isPresent()) {
-            throw new IOException("it contains LOBSTER levels, but " + messages.get() + " is not in the same directory");
+            throw new IOException(
+                    "it contains LOBSTER levels, but " + messages.get() + " is not in the same directory");
         }
         throw new IOException(
                 head.isEmpty() ? "the file is empty" : "it is not an order book recording. Expected " + FORMATS);

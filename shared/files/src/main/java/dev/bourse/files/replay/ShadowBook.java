@@ -473,7 +473,9 @@ final class ShadowBook {
 
     private long time() {
         if (market.time() < lastTime) {
-            throw new IllegalArgumentException("an earlier file covers " + symbol + " until " + ShadowMarket.text(lastTime) + ", and this one begins before that. List the files in chronological order");
+            throw new IllegalArgumentException(
+                    "an earlier file covers " + symbol + " until " + ShadowMarket.text(lastTime)
+                            + ", and this one begins before that. List the files in chronological order");
         }
         lastTime = market.time();
         return lastTime;

@@ -122,8 +122,8 @@ final class ShadowMarket {
     /** Counts a new order, and returns its id. */
     long open() {
         if (++open > MAX_ORDERS) {
-            throw new IllegalArgumentException(
-                    "more than " + MAX_ORDERS + " orders are resting at the same time. Choose fewer instruments with --symbols");
+            throw new IllegalArgumentException("more than " + MAX_ORDERS
+                    + " orders are resting at the same time. Choose fewer instruments with --symbols");
         }
         return ++lastId;
     }

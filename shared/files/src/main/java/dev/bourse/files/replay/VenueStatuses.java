@@ -46,7 +46,8 @@ final class VenueStatuses {
     private void put(Map<String, NavigableMap<Long, Status>> into, String symbol, long time, Status status) {
         if (into.computeIfAbsent(symbol, _ -> new TreeMap<>()).put(time, status) == null
                 && ++count > ShadowMarket.MAX_ORDERS) {
-            throw new IllegalArgumentException("the recording has more than " + ShadowMarket.MAX_ORDERS + " trading status changes. Choose fewer instruments with --symbols");
+            throw new IllegalArgumentException("the recording has more than " + ShadowMarket.MAX_ORDERS
+                    + " trading status changes. Choose fewer instruments with --symbols");
         }
     }
 

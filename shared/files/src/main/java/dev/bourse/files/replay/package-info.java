@@ -1,6 +1,6 @@
 /**
- * Reads recordings of order books. Files by order or by level flow in through {@link ReplayFiles}, and a reader for
- * each format applies them to a shadow of the venue's book. Its changes flow out as events of one form.
+ * Reads market-by-order and market-by-price recordings through {@link ReplayFiles}. A reader for each format rebuilds
+ * the venue's order book and emits its changes as normalized events.
  */
 @NullMarked
 package dev.bourse.files.replay;

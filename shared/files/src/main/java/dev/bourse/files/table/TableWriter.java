@@ -133,7 +133,9 @@ public final class TableWriter implements AutoCloseable {
     private void convert() throws IOException, SQLException {
         for (int index = 0; index < columns.size(); index++) {
             if (csv.precision(index) > TypedRows.PRECISION && columns.get(index).type() == Column.Type.DECIMAL) {
-                throw new IOException("the column " + columns.get(index).name() + " needs " + csv.precision(index) + " digits to hold all its values exactly, but the limit is " + TypedRows.PRECISION + ". The csv format has no such limit");
+                throw new IOException("the column " + columns.get(index).name() + " needs " + csv.precision(index)
+                        + " digits to hold all its values exactly, but the limit is " + TypedRows.PRECISION
+                        + ". The csv format has no such limit");
             }
         }
         TypedRows typed = new TypedRows(csvFile, columns, csv.decimals());

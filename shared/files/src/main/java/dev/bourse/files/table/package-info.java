@@ -1,7 +1,4 @@
-/**
- * Tables in the files that other programs use. Rows flow into a {@link dev.bourse.files.table.TableWriter}, and CSV,
- * Parquet or Arrow flows out.
- */
+/** Writes rows to CSV, Parquet or Arrow files through a {@link dev.bourse.files.table.TableWriter}. */
 @NullMarked
 package dev.bourse.files.table;
 

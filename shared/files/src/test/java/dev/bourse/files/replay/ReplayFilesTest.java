@@ -124,9 +124,9 @@ class ReplayFilesTest {
         assertRefused(file("a", begin + "2,0,5000,1x0,2,created,ask"), ", line 3: the price must be a number");
         assertRefused(file("b", begin + "2,0,5000,100,2,made,ask"), ", line 3: the action must be one of");
         assertRefused(file("c", begin + "2,0,5000,10"), ", line 3: it must have 7 values, but has 4");
-        assertRefused(file("d", begin + "2,0,1000,100,2,created,ask"), ", line 3: the time goes back from");
+        assertRefused(file("d", begin + "2,0,1000,100,2,created,ask"), ", line 3: the time goes backwards from");
         assertRefused(file("e", begin + "2,0,5000,100,-2,created,ask"), ", line 3: the volume must be a number");
-        assertRefused(file("f", "time,price\n1,2\n"), ": it is not a recording of an order book. Expected ITCH");
+        assertRefused(file("f", "time,price\n1,2\n"), ": it is not an order book recording. Expected ITCH");
         assertRefused(file("g", ""), ": the file is empty");
     }
 
@@ -142,7 +142,7 @@ class ReplayFilesTest {
         Path cut = file("cut", Arrays.copyOf(packed.toByteArray(), packed.size() - 100));
 
         assertThat(events(file("whole", packed.toByteArray()))).hasSize(20_000).endsWith("#20000 ask 1 at 20000 last");
-        assertThatThrownBy(() -> events(cut)).hasMessageMatching(".*, line \\d+: the file is damaged or cut off");
+        assertThatThrownBy(() -> events(cut)).hasMessageMatching(".*, line \\d+: the file is damaged or truncated");
     }
 
     private static String update(long millis, long first, long last, String bids) {
@@ -182,7 +182,7 @@ class ReplayFilesTest {
         String gap = SNAPSHOT + update(200, 10, 12, "") + update(300, 20, 21, "");
         String again = "{\"lastUpdateId\":20,\"bids\":[[\"98\",\"6\"]],\"asks\":[[\"101\",\"7\"]]}";
 
-        assertRefused(file("gap", gap), ", line 3: the updates 13 to 19 are missing, and no snapshot");
+        assertRefused(file("gap", gap), ", line 3: the updates 13 to 19 are missing, and no order book snapshot");
         assertRefused(file("cut", gap + "{\"e\":\"tra"), ", line 4: it is not JSON");
         assertThat(events(file("mended", gap + again))).endsWith("#3 ask 7 at 101 last", "#1 bid 0 at 99 kept");
     }
@@ -215,7 +215,7 @@ class ReplayFilesTest {
         Path two = file("TWO_2012-06-21_message_1.csv", "2,1,7,2,100,1\n");
 
         assertThat(events(one, two)).containsExactly("#1 bid 1 at 1 last", "#3 bid 2 at 1 last", "#2 bid 3 at 1 last");
-        assertThatThrownBy(() -> events(one, one)).hasMessageContaining("line 1: an earlier file has ONE until");
+        assertThatThrownBy(() -> events(one, one)).hasMessageContaining("line 1: an earlier file covers ONE until");
     }
 
     private static ByteBuffer itch(char type, int length, long reference) {
@@ -262,9 +262,9 @@ class ReplayFilesTest {
                         "buy 30 to 101: 30 of #1");
         assertRefused(
                 itchFile(itch('E', 31, 7).putInt(71).array()),
-                ", message 6: the size must be from 1 to the 70 that the order has left, but is 71");
-        assertRefused(itchFile(offer(6, "BOLT", 1, 100)), ", message 6: the order 6 is in the book already");
-        assertRefused(itchFile(new byte[] {0, 36, 'A', 0}), ", message 6: the file is damaged or cut off");
+                ", message 6: the size must be from 1 to the order's remaining size of 70, but is 71");
+        assertRefused(itchFile(offer(6, "BOLT", 1, 100)), ", message 6: the order 6 is already in the book");
+        assertRefused(itchFile(new byte[] {0, 36, 'A', 0}), ", message 6: the file is damaged or truncated");
     }
 
     @Test
@@ -279,7 +279,7 @@ class ReplayFilesTest {
             assertThat(ShadowMarket.text(recording.firstTime())).isEqualTo(Instant.parse("2019-01-30T05:00:01Z"));
         }
         assertThatThrownBy(() -> ReplayFiles.open(files, Set.of("NUT")))
-                .hasMessage("--symbols: the recording has no orders of NUT. Among its symbols are ACME, BOLT");
+                .hasMessage("--symbols: the recording has no orders for NUT. Its symbols include ACME, BOLT");
     }
 
     private static byte[] dbnHeader() {

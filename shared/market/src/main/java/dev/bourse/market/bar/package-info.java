@@ -1,4 +1,4 @@
-/** Bars as values, and their sizes. The state group computes bars, and queries, files and the page receive them. */
+/** Value types for bars and bar sizes. The state group computes bars for queries, output files and the web UI. */
 @NullMarked
 package dev.bourse.market.bar;
 

@@ -1,6 +1,6 @@
 /**
- * Trading days, hours, holidays and auctions of markets. A calendar's name or file flows in. Trading days, phases and
- * the bounds of daily, weekly and monthly bars flow out.
+ * Trading calendars, with hours, holidays and auctions. A calendar is loaded by name or from a file, and provides
+ * trading days, phases and the boundaries of daily, weekly and monthly bars.
  */
 @NullMarked
 package dev.bourse.market.calendar;

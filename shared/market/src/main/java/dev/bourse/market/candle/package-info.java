@@ -1,7 +1,7 @@
 /**
- * Candles, which sum up the exchange's own trades in ticks and lots. Trades flow into a
- * {@link dev.bourse.market.candle.CandleBuilder}, and market data, the history and the reports get the same values. The
- * analysis, which takes ticks from any source, has its own type, {@link dev.bourse.market.bar.Bar}.
+ * Aggregates the exchange's own trades into candles, in ticks and lots. Market data, history and reporting share
+ * {@link dev.bourse.market.candle.CandleBuilder}, so their values agree. The signal pipeline, which accepts ticks from
+ * any source, uses {@link dev.bourse.market.bar.Bar} instead.
  */
 @NullMarked
 package dev.bourse.market.candle;

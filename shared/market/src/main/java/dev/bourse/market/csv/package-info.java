@@ -1,7 +1,4 @@
-/**
- * The cells of CSV files. A text flows in, which a user or a vendor may have chosen. A cell flows out that a
- * spreadsheet shows and does not run.
- */
+/** Escapes untrusted strings as CSV cells, so that a spreadsheet displays them instead of running them as formulas. */
 @NullMarked
 package dev.bourse.market.csv;
 

@@ -311,7 +311,8 @@ final class ExpressionParser extends FormulaParser<ExpressionParser.Term> {
     }
 
     private Term engineClass(Token name) {
-        rejectInEngine(name, "no reference to an engine's class, because engines run in parallel and a replay would differ");
+        rejectInEngine(
+                name, "no reference to an engine's class, because engines run in parallel and a replay would differ");
         Token engine = string();
         expect(")", ")");
         return equality(value -> {
@@ -398,7 +399,8 @@ final class ExpressionParser extends FormulaParser<ExpressionParser.Term> {
         for (Term operand : List.of(left, right)) {
             if (operand.type() == Type.PERCENT_LITERAL && (!hasPercentage || sign.equals("*") || sign.equals("/"))) {
                 throw operand.first()
-                        .fault("a factor such as 1.02, because % can only be compared with a percentage" + " such as change");
+                        .fault("a factor such as 1.02, because % can only be compared with a percentage"
+                                + " such as change");
             }
         }
         if (COMPARISONS.contains(sign)) {

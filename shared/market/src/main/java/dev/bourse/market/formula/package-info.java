@@ -1,6 +1,6 @@
 /**
- * The syntax of formulas, which derived topics and scans share. A text goes in, and out comes what a subclass of the
- * parser builds from it, or an error with its place.
+ * The formula syntax shared by derived topics and scans. A parser subclass turns a string into its own representation,
+ * or reports an error with its position.
  */
 @NullMarked
 package dev.bourse.market.formula;

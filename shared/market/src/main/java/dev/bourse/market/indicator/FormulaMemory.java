@@ -3,8 +3,9 @@ package dev.bourse.market.indicator;
 import java.util.Arrays;
 
 /**
- * The functions over time of which formulas consist, and their memory in one array. Each call uses the next cells of
- * the array. A formula must therefore make the same calls in the same order at every bar. An unknown value is NaN.
+ * The time series functions that indicator formulas are built from. Their state is stored in a single array. Each call
+ * uses the next cells of the array. A formula must therefore make the same calls in the same order at every bar. An
+ * unknown value is NaN.
  */
 final class FormulaMemory {
     private double[] cells;
@@ -18,7 +19,7 @@ final class FormulaMemory {
         return cells;
     }
 
-    /** Starts the calls of a bar. */
+    /** Resets the call position for the next bar. */
     void rewind() {
         next = 0;
     }
@@ -36,7 +37,7 @@ final class FormulaMemory {
         return cells[at];
     }
 
-    /** The newest {@code bars} values. Functions read all of them, so rounding errors do not accumulate. */
+    /** The latest {@code bars} values. Functions read all of them, so rounding errors do not accumulate. */
     Window window(double value, int bars) {
         return new Window(slide(value, bars), bars);
     }
@@ -135,7 +136,7 @@ final class FormulaMemory {
             return sum / (length * (length + 1) / 2.0);
         }
 
-        /** The standard deviation of the population. */
+        /** The population standard deviation. */
         double deviation() {
             double mean = mean();
             double sum = 0;

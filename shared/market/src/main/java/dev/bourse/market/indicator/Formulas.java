@@ -2,7 +2,7 @@ package dev.bourse.market.indicator;
 
 import dev.bourse.market.bar.Bar;
 
-/** The formulas of all indicators at one bar. {@link FormulaMemory} explains the order of calls that they must keep. */
+/** Evaluates the indicator formulas for one bar. See {@link FormulaMemory} for the required call order. */
 final class Formulas {
     private static final double PERCENT = 100;
     /** The value of an oscillator from 0 to 100 if nothing has moved. */

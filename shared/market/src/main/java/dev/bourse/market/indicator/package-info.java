@@ -1,6 +1,6 @@
 /**
- * Technical indicators such as RSI and MACD. Bars flow in, oldest first. The values at each bar flow out to engines,
- * files and the page.
+ * Technical indicators such as RSI and MACD. Takes bars in chronological order and computes per-bar values for engines,
+ * output files and the web UI.
  */
 @NullMarked
 package dev.bourse.market.indicator;

@@ -40,7 +40,8 @@ public record Instrument(
 
     /** Describes {@link #isSymbol} in error messages. */
     public static final String SYMBOL_FORM =
-            "1 to 64 printable ASCII characters with no comma, double quote, backslash, or leading or" + " trailing space";
+            "1 to 64 printable ASCII characters with no comma, double quote, backslash, or leading or"
+                    + " trailing space";
 
     /**
      * @throws IllegalArgumentException if a field is not allowed. The message names the field, its value and what is

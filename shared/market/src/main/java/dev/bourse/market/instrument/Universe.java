@@ -58,8 +58,7 @@ public final class Universe {
 
     private void put(Instrument instrument) {
         if (byId.putIfAbsent(instrument.id(), instrument) != null) {
-            throw new IllegalArgumentException(
-                    "id: '" + instrument.id() + "' is used twice, but must be unique");
+            throw new IllegalArgumentException("id: '" + instrument.id() + "' is used twice, but must be unique");
         }
         if (bySymbol.putIfAbsent(instrument.symbol(), instrument) != null) {
             throw new IllegalArgumentException(

@@ -1,6 +1,6 @@
 /**
- * Instruments, their universe, and scaled decimal numbers. Text from files and feeds flows in. Instruments and exact
- * longs flow out.
+ * Instruments, universes and fixed-point decimals. Parses strings from files and feeds into instruments and exact
+ * scaled longs.
  */
 @NullMarked
 package dev.bourse.market.instrument;

@@ -1,6 +1,6 @@
 /**
- * The messages between the groups: immutable batches of ticks, states and signals, each of one partition. The codec
- * converts them from and to a binary form with a version.
+ * The messages exchanged between verticle groups: immutable batches of ticks, states or signals for one partition. The
+ * codec converts them to and from a versioned binary format.
  */
 @NullMarked
 package dev.bourse.market.message;

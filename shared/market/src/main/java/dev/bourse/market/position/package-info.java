@@ -1,6 +1,6 @@
 /**
- * What the shares of an account have cost, and what it has gained by selling them. Trades, transfers, splits and their
- * corrections flow in. Cost and gains flow out, the same for a position and for a tax report.
+ * Computes cost basis and realized P&amp;L from trades, transfers, splits and corrections. Positions and tax reports
+ * share this code, so their figures agree.
  */
 @NullMarked
 package dev.bourse.market.position;

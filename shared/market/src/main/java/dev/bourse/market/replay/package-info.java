@@ -1,6 +1,6 @@
 /**
- * A recorded market, whatever the format of its files was. The group {@code data} makes one of files, and the simulator
- * plays it into the order book.
+ * A format-independent model of a recorded market. File readers produce it, and the simulator replays it into the order
+ * book.
  */
 @NullMarked
 package dev.bourse.market.replay;

@@ -1,6 +1,7 @@
 /**
- * Measures whether signals beat the market. Signals and split-adjusted prices flow into a {@code Scorer}, one date at a
- * time. Forward returns with confidence intervals flow out. They are statistics, not money, so they use floating point.
+ * Measures whether signals beat the market. A {@code Scorer} takes signals and split-adjusted prices one date at a
+ * time, and computes forward returns with confidence intervals. These are statistics rather than money, so they use
+ * floating point.
  */
 @NullMarked
 package dev.bourse.market.score;

@@ -1,4 +1,4 @@
-/** What a simulated market tells the page about itself: its companies, and their invented past. */
+/** Describes a simulated market's companies and their synthetic history to the web UI. */
 @NullMarked
 package dev.bourse.market.simulation;
 

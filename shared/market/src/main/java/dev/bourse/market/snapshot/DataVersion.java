@@ -20,7 +20,12 @@ public final class DataVersion {
     public static final String OLDEST_RELEASE = "0.3.0";
 
     /** Tells an operator how to bring data from the version before {@link #OLDEST} up to date. */
-    public static final String HOW_TO_UPGRADE = "Switch, snapshot and back up on release 0.3.0 first: start 0.3.0 without cluster.max-version" + " and with --exchange.snapshot-interval=10s --gateway.snapshot-interval=10s" + " --marketdata.snapshot-interval=10s --reporting.snapshot-interval=10s" + " --history.snapshot-interval=10s, wait one minute after it logs 'version 3 is in force', stop" + " it, and run its './bourse backup DIR'. See docs/operate/upgrade.md";
+    public static final String HOW_TO_UPGRADE =
+            "Switch, snapshot and back up on release 0.3.0 first: start 0.3.0 without cluster.max-version"
+                    + " and with --exchange.snapshot-interval=10s --gateway.snapshot-interval=10s"
+                    + " --marketdata.snapshot-interval=10s --reporting.snapshot-interval=10s"
+                    + " --history.snapshot-interval=10s, wait one minute after it logs 'version 3 is in force', stop"
+                    + " it, and run its './bourse backup DIR'. See docs/operate/upgrade.md";
 
     /**
      * The newest version that this build supports. It is not a compile-time constant, because the compiler would inline

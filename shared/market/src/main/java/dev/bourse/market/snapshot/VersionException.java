@@ -12,9 +12,11 @@ public final class VersionException extends IllegalArgumentException {
     private final long version;
 
     VersionException(String what, long version) {
-        super(what + " has version " + version + ", but this build of Bourse reads " + (DataVersion.OLDEST == DataVersion.ofBuild()
+        super(what + " has version " + version + ", but this build of Bourse reads "
+                + (DataVersion.OLDEST == DataVersion.ofBuild()
                         ? "version " + DataVersion.ofBuild()
-                        : "versions " + DataVersion.OLDEST + " to " + DataVersion.ofBuild()) + (version > DataVersion.ofBuild()
+                        : "versions " + DataVersion.OLDEST + " to " + DataVersion.ofBuild())
+                + (version > DataVersion.ofBuild()
                         ? ". A newer release wrote it. Start that release"
                         : version == DataVersion.OLDEST - 1
                                 ? ". " + DataVersion.HOW_TO_UPGRADE

@@ -1,7 +1,7 @@
 /**
- * Saves and loads state with one piece of code for both directions. A class passes its fields through a
- * {@link dev.bourse.market.snapshot.Snapshot}, which either writes them or replaces them with stored ones. Subclasses
- * of the snapshot decide how numbers become bytes.
+ * Saves and loads state with a single method for both directions. A class passes its fields through a
+ * {@link dev.bourse.market.snapshot.Snapshot}, which either writes them or returns the stored values. Subclasses define
+ * the binary encoding.
  */
 @NullMarked
 package dev.bourse.market.snapshot;

@@ -108,7 +108,7 @@ class TradingCalendarTest {
     @ParameterizedTest(name = "{0}")
     @ValueSource(
             strings = {
-                "zone Mars|line 1: 'zone Mars' is invalid, expected a zone such as America/New_York",
+                "zone Mars|line 1: 'zone Mars' is invalid, expected a time zone such as America/New_York",
                 "zone UTC\\ndays monday|the calendar x is invalid: there is no session",
                 "zone UTC\\nsession 09:00|line 2: 'session 09:00' is invalid, expected two times",
                 "zone UTC\\n"

@@ -25,7 +25,7 @@ class SignalReasonTest {
         crossover BELOW | long=100.126000 breakout_minutes=-7 | \
         The short average is now below the long one, at the lowest price of 7 minutes
         reversion HIGH | mean=100.500000 deviation=0.19 | 2.6 standard deviations above the recent average of 100.50
-        reversion LOW | mean=102.000000 deviation=0 | The price had stood still at 102.00, and is now below it
+        reversion LOW | mean=102.000000 deviation=0 | The price had been flat at 102.00, and is now below it
         crossover ABOVE | last=54.34000000 long=54.218765432100 | The short average is now above the long one of 54.22
         crossover ABOVE | last=0.00120000 long=0.001187654321 | The short average is now above the long one of 0.001188
         range NEW_HIGH | last=1.10000000 maximum=1.09995000 | Above the recent high of 1.09995

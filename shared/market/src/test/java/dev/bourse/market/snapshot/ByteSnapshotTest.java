@@ -126,12 +126,12 @@ class ByteSnapshotTest {
     void anErrorNamesTheFieldTheValueAndWhatIsAllowed() {
         byte[] zero = saved(snapshot -> snapshot.integer("out of range, but only loading checks", 0, 1, 9));
 
-        assertThatThrownBy(() -> loading(zero).integer("lots", 1, 1, 9)).hasMessage("lots is 0, it must be 1 to 9");
-        assertThatThrownBy(() -> loading(zero).expect("version", 2)).hasMessage("version is 0, it must be 2");
+        assertThatThrownBy(() -> loading(zero).integer("lots", 1, 1, 9)).hasMessage("lots is 0, expected 1 to 9");
+        assertThatThrownBy(() -> loading(zero).expect("version", 2)).hasMessage("version is 0, expected 2");
         assertThatThrownBy(() -> loading(zero).value("reason", Coded.LOW))
-                .hasMessage("reason is 0, it must be one of [10, 11]");
+                .hasMessage("reason is 0, expected one of [10, 11]");
         assertThatThrownBy(() -> loading(zero).value("size", new Positive(1))).hasMessageContaining("must be positive");
-        assertThatThrownBy(() -> loading(zero).finish()).hasMessage("the snapshot has 4 bytes too many");
+        assertThatThrownBy(() -> loading(zero).finish()).hasMessage("the snapshot has 4 trailing bytes");
     }
 
     @Test

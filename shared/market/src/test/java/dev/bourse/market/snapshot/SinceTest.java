@@ -59,6 +59,6 @@ class SinceTest {
         assertThatThrownBy(() -> ByteSnapshot.load("the mark", Before.class, newer))
                 .isInstanceOf(VersionException.class)
                 .hasMessageStartingWith("the mark has version " + newer[0])
-                .hasMessageEndingWith("A newer release wrote it, start that release");
+                .hasMessageEndingWith("A newer release wrote it. Start that release");
     }
 }

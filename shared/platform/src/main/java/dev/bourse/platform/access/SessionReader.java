@@ -91,8 +91,8 @@ public final class SessionReader {
         update(
                 gatewayKey,
                 EndedSessions.read(signedList, trusted(gatewayKey))
-                        .orElseThrow(
-                                () -> new IllegalArgumentException("the list of ended sessions has an invalid signature")),
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("the list of ended sessions has an invalid signature")),
                 nowMillis);
     }
 
@@ -101,7 +101,8 @@ public final class SessionReader {
         VerifyingKey known = trusted(gatewayKey);
         long ageMillis = age.applyAsLong(list.timeMillis(), nowMillis);
         if (Math.abs(ageMillis) > MAX_CLOCK_DIFFERENCE.toMillis()) {
-            throw new IllegalArgumentException("the list of ended sessions is " + ageMillis + " ms old: the clocks differ, or an old list was replayed");
+            throw new IllegalArgumentException("the list of ended sessions is " + ageMillis
+                    + " ms old: the clocks differ, or an old list was replayed");
         }
         if (nowMillis < receivedMillis) {
             // The clock was set back, so the next lists are older than the last one.
@@ -170,7 +171,8 @@ public final class SessionReader {
             return new Unauthenticated();
         }
         if (!isCurrent(nowMillis)) {
-            return new Unknown("sessions cannot be checked, because the gateway has not responded for " + MAX_AGE.toSeconds() + " s: " + fault);
+            return new Unknown("sessions cannot be checked, because the gateway has not responded for "
+                    + MAX_AGE.toSeconds() + " s: " + fault);
         }
         return token.issuer().equals(issuer) && !ended.containsKey(token.session())
                 ? new Live(token)

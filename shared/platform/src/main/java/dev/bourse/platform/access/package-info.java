@@ -1,6 +1,6 @@
 /**
- * Access tokens and sessions. The gateway signs tokens and its list of ended sessions. Other services check both with
- * its public key and get the user and the role of a caller.
+ * Access tokens and sessions. The gateway signs tokens and the list of ended sessions. Other services verify both with
+ * the gateway's public key to establish the caller's identity and role.
  */
 @NullMarked
 package dev.bourse.platform.access;

@@ -1,6 +1,6 @@
 /**
- * Delivers batches between groups over the clustered event bus, by the rules of the {@code flow} package. Senders
- * publish batches with a sequence. Receivers and observers get each batch once and in order.
+ * Delivers sequenced batches between verticle groups over the clustered event bus, using the {@code flow} package for
+ * flow control. Receivers and observers see each batch once and in order.
  */
 @NullMarked
 package dev.bourse.platform.bus;

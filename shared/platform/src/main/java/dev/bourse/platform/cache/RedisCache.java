@@ -42,7 +42,9 @@ public final class RedisCache implements Shareable {
         this.writes = node.telemetry().counter("cache.writes", "Instrument values written to Redis");
         this.failures = node.telemetry().counter("cache.failures", "Failed writes to Redis, which are retried");
         this.fenced = node.telemetry()
-                .counter("cache.fenced", "Partitions that this process stopped writing to Redis because a new owner took over");
+                .counter(
+                        "cache.fenced",
+                        "Partitions that this process stopped writing to Redis because a new owner took over");
         this.flush = node.telemetry().hop("cache.flush");
         node.telemetry().gauge("cache.waiting", "Instruments whose changes are not in Redis yet", this::waiting);
         node.telemetry().health().ready("cache", this::status);

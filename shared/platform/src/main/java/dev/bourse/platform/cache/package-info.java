@@ -1,6 +1,6 @@
 /**
- * Copies the latest values of instruments to Redis for other programs. Changed values flow in, hashes, lists and
- * messages in Redis flow out. The pipeline never waits for Redis.
+ * Publishes each instrument's latest values to Redis as hashes, lists and messages for other applications. The pipeline
+ * never blocks on Redis.
  */
 @NullMarked
 package dev.bourse.platform.cache;

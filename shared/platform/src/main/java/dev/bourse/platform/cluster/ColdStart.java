@@ -141,7 +141,8 @@ final class ColdStart {
             return loaded >= folders;
         } catch (IOException | IllegalArgumentException unreadable) {
             throw new StartFailure(
-                    "log.folder: cannot resume from '" + folder + "': " + unreadable + ", repair the directory, or specify an empty one to start over",
+                    "log.folder: cannot resume from '" + folder + "': " + unreadable
+                            + ", repair the directory, or specify an empty one to start over",
                     unreadable);
         } finally {
             // A repeated attempt may hold the lock twice.

@@ -44,7 +44,9 @@ final class SharedFolderCheck {
                 .orElse(own);
         boolean mustShare = "0".equals(own.getAttribute(COUNT)) || "0".equals(oldest.getAttribute(COUNT));
         if (id != null && mustShare && !id.equals(oldest.getAttribute(ID))) {
-            throw new StartFailure("log.folder: " + describe(own) + " is not the same directory as " + describe(oldest) + ". Give all members one shared directory, or set log.folders on all of them to the" + " number of members that have a directory");
+            throw new StartFailure("log.folder: " + describe(own) + " is not the same directory as " + describe(oldest)
+                    + ". Give all members one shared directory, or set log.folders on all of them to the"
+                    + " number of members that have a directory");
         }
     }
 

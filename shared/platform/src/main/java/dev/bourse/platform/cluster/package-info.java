@@ -1,6 +1,6 @@
 /**
- * This process as a member of the cluster, with Vert.x on Hazelcast. Settings flow in. A
- * {@link dev.bourse.platform.cluster.Node} with partitions, logs and instruments flows out.
+ * Joins this process to the cluster, using Vert.x on Hazelcast. Takes the settings and returns a
+ * {@link dev.bourse.platform.cluster.Node}, which gives access to partitions, logs and instruments.
  */
 @NullMarked
 package dev.bourse.platform.cluster;

@@ -170,8 +170,7 @@ public final class LiveSettings {
                 listener.accept(options);
             } catch (RuntimeException failure) {
                 // No field, so that commands without a log need not start the logging.
-                LoggerFactory.getLogger(LiveSettings.class)
-                        .error("cannot apply a configuration change", failure);
+                LoggerFactory.getLogger(LiveSettings.class).error("cannot apply a configuration change", failure);
             }
         }
     }

@@ -110,8 +110,7 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
             });
             return Optional.of(file);
         } catch (MarkedYAMLException invalid) {
-            faults.accept(
-                    file.at(invalid.getProblemMark().getLine() + 1) + "invalid YAML: " + invalid.getProblem());
+            faults.accept(file.at(invalid.getProblemMark().getLine() + 1) + "invalid YAML: " + invalid.getProblem());
         } catch (YAMLException invalid) {
             faults.accept(file.at(1) + "invalid YAML: " + invalid.getMessage());
         }

@@ -31,7 +31,8 @@ public record MarketOptions(boolean trading, boolean simulated, Optional<Path> f
         if (!trading && (simulated || settings.text(FILE).isPresent())) {
             settings.fault(
                     TRADING,
-                    "'false' is not allowed with --" + (simulated ? SIMULATED : FILE) + ", because a market requires an exchange");
+                    "'false' is not allowed with --" + (simulated ? SIMULATED : FILE)
+                            + ", because a market requires an exchange");
         }
         return new MarketOptions(trading, simulated, settings.readableFile(FILE));
     }
@@ -51,11 +52,14 @@ public record MarketOptions(boolean trading, boolean simulated, Optional<Path> f
      */
     public String otherKind(String store) {
         if (real()) {
-            return store + " belongs to a simulated market or a signal service, which cannot become a real market." + " Start the real market in another directory, or this one with its original options";
+            return store + " belongs to a simulated market or a signal service, which cannot become a real market."
+                    + " Start the real market in another directory, or this one with its original options";
         }
         return store
                 + (simulated
-                        ? " belongs to a real market, where no simulator may run. Start it with" + " --market FILE, or start the simulated market in another directory"
-                        : " belongs to a real market. Start it with --market FILE, or start the" + " signal service in another directory");
+                        ? " belongs to a real market, where no simulator may run. Start it with"
+                                + " --market FILE, or start the simulated market in another directory"
+                        : " belongs to a real market. Start it with --market FILE, or start the"
+                                + " signal service in another directory");
     }
 }

@@ -13,9 +13,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads service providers, such as Java engines, from Bourse itself and from the jars in the plugin directory. That is
- * {@code BOURSE_PLUGINS}, or else {@code plugins} in the installation, or for a fat jar in the working directory. All
- * jars share one class loader, so a plugin's libraries go beside it. Methods block.
+ * Loads service providers, such as Java engines, from Bourse itself and from the jars in the plugin directory. The
+ * directory is set by {@code BOURSE_PLUGINS}. It defaults to {@code plugins} in the installation, or in the working
+ * directory for a fat jar. All jars share one class loader, so a plugin's libraries go in the same directory. Methods
+ * block.
  */
 public final class Plugins {
     static final String VARIABLE = "BOURSE_PLUGINS";

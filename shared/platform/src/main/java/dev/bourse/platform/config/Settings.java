@@ -126,7 +126,8 @@ public final class Settings {
                 false,
                 Durations::format,
                 text -> within(Durations.parse(text), min, max),
-                "a duration from " + Durations.format(min) + " to " + Durations.format(max) + " with a unit (ms, s, m, h, d)");
+                "a duration from " + Durations.format(min) + " to " + Durations.format(max)
+                        + " with a unit (ms, s, m, h, d)");
     }
 
     /** As {@link #duration(String, Duration, Duration, Duration)}, with times as they are written in the settings. */

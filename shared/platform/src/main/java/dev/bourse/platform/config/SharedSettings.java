@@ -30,8 +30,8 @@ public final class SharedSettings {
         // log.levels is exempt, because a logger's name and level can look like a password parameter.
         boolean secret = !key.equals("log.levels") && !SecretMask.text(value).equals(value);
         return secret
-                ? Optional.of(
-                        key + " contains a secret, set it in the environment or in a file that only its" + " owner can read")
+                ? Optional.of(key + " contains a secret, set it in the environment or in a file that only its"
+                        + " owner can read")
                 : Optional.empty();
     }
 

@@ -30,7 +30,9 @@ public final class StartFailure extends RuntimeException {
                     cause);
         }
         return new StartFailure(
-                "port " + port + " on " + host + " is in use, stop the process that is using it or choose another port with --" + setting + "=PORT",
+                "port " + port + " on " + host
+                        + " is in use, stop the process that is using it or choose another port with --" + setting
+                        + "=PORT",
                 cause);
     }
 }

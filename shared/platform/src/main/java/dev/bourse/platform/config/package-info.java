@@ -1,6 +1,6 @@
 /**
- * Reads and checks the settings of a process. Text from a file, the environment and the command line flows in. Typed
- * options and a list of all faults flow out.
+ * Reads and validates settings from a file, the environment and the command line. Produces typed options, or a list of
+ * all validation errors.
  */
 @NullMarked
 package dev.bourse.platform.config;

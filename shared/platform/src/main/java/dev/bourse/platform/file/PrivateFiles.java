@@ -35,7 +35,8 @@ public final class PrivateFiles {
                 Files.setPosixFilePermissions(path, FOLDER);
             } catch (IOException notOurs) {
                 throw new StartFailure(
-                        path + " belongs to " + Files.getOwner(path) + " and is accessible to other users. Remove it, or run as its owner",
+                        path + " belongs to " + Files.getOwner(path)
+                                + " and is accessible to other users. Remove it, or run as its owner",
                         notOurs);
             }
         }
@@ -94,7 +95,8 @@ public final class PrivateFiles {
         // The group may read it, because files in a Kubernetes volume belong to root and the pod's group.
         others.retainAll(PosixFilePermissions.fromString("----w-rwx"));
         if (!others.isEmpty()) {
-            throw new StartFailure(file + " can be read or written by other users. Check for unauthorized access, then chmod 600 it");
+            throw new StartFailure(
+                    file + " can be read or written by other users. Check for unauthorized access, then chmod 600 it");
         }
         return Files.readString(file).strip();
     }

@@ -1,6 +1,6 @@
 /**
- * Creates files and folders that only their owner can read, such as journals, secrets, shared memory and logs. Explains
- * the failures of files.
+ * Creates owner-only files and directories for journals, secrets, shared memory and logs. Also turns I/O exceptions
+ * into readable messages.
  */
 @NullMarked
 package dev.bourse.platform.file;

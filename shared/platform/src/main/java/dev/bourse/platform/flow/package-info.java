@@ -1,7 +1,7 @@
 /**
- * Flow control, in plain Java. A stream of batches stays complete and ordered, because the sender has a bounded window
- * of unacknowledged batches and the receiver checks epoch and sequence. Rates are limited by a token bucket, whether
- * they are those of clients, of our own requests or of log lines.
+ * Flow control in plain Java. The sender keeps a bounded window of unacknowledged batches and the receiver checks
+ * epochs and sequence numbers, so a stream stays complete and ordered. A token bucket rate-limits clients, outgoing
+ * requests and log lines.
  */
 @NullMarked
 package dev.bourse.platform.flow;

@@ -17,7 +17,8 @@ public final class Networks {
                 networks.add(Network.parse(text));
             } catch (IllegalArgumentException invalid) {
                 settings.fault(
-                        key, "'" + text + "' is neither an IP address nor a CIDR block such as 10.0.0.0/8 or 2001:db8::/32");
+                        key,
+                        "'" + text + "' is neither an IP address nor a CIDR block such as 10.0.0.0/8 or 2001:db8::/32");
             }
         }
         return networks;

@@ -123,7 +123,8 @@ public final class ReadAdmission {
         pool.enter(address, user, turn::complete);
         return turn.future()
                 .compose(place -> (context.response().closed()
-                                ? Future.<Reply>failedFuture(Problem.of(ErrorCode.UNAVAILABLE, "The client disconnected"))
+                                ? Future.<Reply>failedFuture(
+                                        Problem.of(ErrorCode.UNAVAILABLE, "The client disconnected"))
                                 : attempt(work))
                         .andThen(ended -> place.close()));
     }

@@ -73,7 +73,8 @@ public interface ReadLog {
                                 ? failure
                                 : Problem.of(
                                                 ErrorCode.AUDIT_UNAVAILABLE,
-                                                "The request cannot be recorded in the audit log, because" + " the gateway is not responding")
+                                                "The request cannot be recorded in the audit log, because"
+                                                        + " the gateway is not responding")
                                         .retryAfter(1)));
     }
 

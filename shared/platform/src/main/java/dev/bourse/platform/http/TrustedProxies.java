@@ -77,7 +77,8 @@ public final class TrustedProxies {
                 || request.headers().contains("X-Real-IP");
         if (isForwarded && warned.compareAndSet(false, true)) {
             LOG.warn(
-                    "requests from {} carry forwarding headers, but that address is not a trusted proxy." + " All clients behind it share one rate limit. If it is your proxy, set {}={}",
+                    "requests from {} carry forwarding headers, but that address is not a trusted proxy."
+                            + " All clients behind it share one rate limit. If it is your proxy, set {}={}",
                     address,
                     SETTING,
                     address);

@@ -1,6 +1,6 @@
 /**
- * The HTTP layer of all services: contracts and the router that enforces them, problem details, TLS and sessions. A
- * contract, handlers and options flow in. A listening server flows out.
+ * The HTTP layer shared by all services, including request validation, problem details, TLS and sessions. Builds a
+ * listening server from an API contract, handlers and options.
  */
 @NullMarked
 package dev.bourse.platform.http;

@@ -19,7 +19,11 @@ public enum FlowHop {
     TO_STATE("data-state", Flow.TICK, Kind.TRANSIT, "From data to state, including the append"),
     STATE("state", Flow.TICK, Kind.APPLICATION, "Computing bars and states for a batch of ticks"),
     TO_CLASSIFICATION("state-classification", Flow.TICK, Kind.TRANSIT, "From state to classification"),
-    CLASSIFICATION("classification", Flow.TICK, Kind.APPLICATION, "Running all engines on a batch, until its signals are sent"),
+    CLASSIFICATION(
+            "classification",
+            Flow.TICK,
+            Kind.APPLICATION,
+            "Running all engines on a batch, until its signals are sent"),
     SIGNAL("tick.signal", Flow.TICK, Kind.TOTAL, "From the oldest tick of a batch until its signals are sent"),
     FRAME("web.frame", Flow.TICK, Kind.TOTAL, "From the oldest tick of an update until it is sent to a browser");
 

@@ -1,6 +1,6 @@
 /**
- * The hops of a tick and of an order, in plain Java. Their messages flow in. Counts in windows of 5 ms and the traffic
- * around a late message flow out.
+ * Tracks the hops that ticks and orders pass through, in plain Java. Counts messages in 5 ms windows and captures the
+ * traffic around a latency breach.
  */
 @NullMarked
 package dev.bourse.platform.latency;

@@ -126,7 +126,8 @@ public final class Application {
     /** Explains all settings of a process with these groups. */
     public static String help(Group... groups) {
         StringBuilder help = new StringBuilder(
-                "Set these as --key=value, as BOURSE_KEY=value in the environment, or in a file (--config" + " FILE). Shared settings can also be set for all processes with './bourse config set'.\n");
+                "Set these as --key=value, as BOURSE_KEY=value in the environment, or in a file (--config"
+                        + " FILE). Shared settings can also be set for all processes with './bourse config set'.\n");
         for (Setting setting : settings(List.of(), Map.of(), groups).declared()) {
             help.append("\n--" + setting.key() + "=" + setting.fallback() + "\n");
             help.append(setting.meaning().isEmpty() ? "" : "    " + setting.meaning() + "\n");

@@ -68,7 +68,8 @@ public final class CommandLines {
     public static ParameterException missingSubcommand(CommandSpec command) {
         return new ParameterException(
                 command.commandLine(),
-                command.name() + " requires a subcommand: " + String.join(", ", command.subcommands().keySet()));
+                command.name() + " requires a subcommand: "
+                        + String.join(", ", command.subcommands().keySet()));
     }
 
     private static int refuse(ParameterException fault, String[] arguments) {
@@ -96,7 +97,8 @@ public final class CommandLines {
         if (fault instanceof MissingParameterException missing) {
             ArgSpec first = missing.getMissing().getFirst();
             boolean lacksValue = first instanceof OptionSpec && !first.required();
-            return (lacksValue ? name(first) : command.name()) + " requires " + (lacksValue ? first.paramLabel() : name(first)) + ", see " + help;
+            return (lacksValue ? name(first) : command.name()) + " requires "
+                    + (lacksValue ? first.paramLabel() : name(first)) + ", see " + help;
         }
         ArgSpec argument = fault.getArgSpec();
         if (argument != null && fault.getValue() != null && argument.auxiliaryTypes()[0].isEnum()) {

@@ -7,32 +7,32 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * A part of Bourse that a process can run, such as {@code data}, {@code state} or {@code web}. Implementations need a
- * public constructor without arguments.
+ * A verticle group: a component that a process can run, such as {@code data}, {@code state} or {@code web}.
+ * Implementations need a public no-argument constructor.
  */
 public interface Group {
     /** The group's name in the cluster, in settings and in metrics. */
     String name();
 
     /**
-     * Checks that this build can use the group's files, and changes nothing. Called once, before {@link #prepare}, so
-     * the settings lack the shared configuration. Blocks.
+     * Checks that this build can use the group's files, without changing them. Called once, before {@link #prepare}, so
+     * the settings do not yet include the shared configuration. Blocks.
      *
-     * @throws dev.bourse.market.snapshot.VersionException if it cannot
+     * @throws dev.bourse.market.snapshot.VersionException if the files have an unsupported data version
      */
     default void checkData(Settings settings) {}
 
     /**
-     * Starts what the settings of all groups depend on, such as the server that has them. Called once, before the first
-     * {@link #check}.
+     * Starts anything that must be running before settings can be read, such as the Redis server that stores them.
+     * Called once, before the first {@link #check}.
      *
      * @throws StartFailure if the process cannot start
      */
     default void prepare(Settings settings) {}
 
     /**
-     * Reads all options of {@link #deploy}, so that all faults are found before the start. Keys that no group reads are
-     * faults. Called again before each change of the shared configuration, on another thread.
+     * Reads every setting that {@link #deploy} uses, so that all invalid values are reported before startup. A key that
+     * no group reads is an error. Called again before each change to the shared configuration, on another thread.
      */
     void check(Settings settings);
 
@@ -42,12 +42,12 @@ public interface Group {
      */
     Future<?> deploy(Node node, Settings settings);
 
-    /** What the group is doing while {@link #deploy} has not completed, if that takes long. Thread-safe. */
+    /** Reports progress during a slow {@link #deploy}. Thread-safe. */
     default Optional<StartStep> startStep() {
         return Optional.empty();
     }
 
-    /** One line for the user after the process is up, such as the address of the page. */
+    /** A line to print once the process is up, such as the web UI's address. */
     default Optional<String> announcement() {
         return Optional.empty();
     }
@@ -60,6 +60,6 @@ public interface Group {
         return Future.succeededFuture();
     }
 
-    /** Ends what {@link #prepare} has started. It is the last step of a process, also after a failed start. Blocks. */
+    /** Stops whatever {@link #prepare} started. Called last, even if startup failed. Blocks. */
     default void release() {}
 }

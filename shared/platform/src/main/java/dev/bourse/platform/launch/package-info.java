@@ -1,6 +1,4 @@
-/**
- * Starts and stops a process. Command line arguments flow in. A running process flows out, or one line for each fault.
- */
+/** Process startup and shutdown. Turns command line arguments into a running process, or prints one line per error. */
 @NullMarked
 package dev.bourse.platform.launch;
 

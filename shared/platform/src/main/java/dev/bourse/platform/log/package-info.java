@@ -1,6 +1,6 @@
 /**
- * Replay logs and checkpoints of partitions, in plain Java. Batches and checkpoints of an owner flow in, and the next
- * owner continues from them. The {@code cluster} package stores them in the cluster.
+ * Partition replay logs and checkpoints in plain Java. The owner writes batches and checkpoints, and its successor
+ * resumes from them. The {@code cluster} package handles storage.
  */
 @NullMarked
 package dev.bourse.platform.log;

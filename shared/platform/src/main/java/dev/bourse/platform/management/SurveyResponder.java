@@ -63,8 +63,8 @@ public final class SurveyResponder {
                     SurveyMessage.QUERIES,
                     query -> answer(query)
                             .compose(answer -> answer.publish(answers, SurveyMessage.ANSWERS + answer.client()))
-                            .onFailure(failure ->
-                                    LOG.warn("cannot respond to a console query: {}", failure.toString())));
+                            .onFailure(
+                                    failure -> LOG.warn("cannot respond to a console query: {}", failure.toString())));
             links = List.of(queries, answers);
         });
     }

@@ -1,6 +1,6 @@
 /**
- * The HTTP server for operators of a process, on a separate port. Requests flow in. Health, metrics, the state of the
- * cluster and its instruments flow out.
+ * The management HTTP server, which listens on a separate port. Serves health checks, metrics, cluster status and
+ * instruments to operators.
  */
 @NullMarked
 package dev.bourse.platform.management;

@@ -56,7 +56,9 @@ public record ChildProcess(Process process, CompletableFuture<Void> logged) {
     public static Process withoutLog(ProcessBuilder command) throws IOException {
         if (!command.redirectInput().equals(ProcessBuilder.Redirect.PIPE)) {
             throw new IllegalArgumentException(
-                    "the input of " + command.command().getFirst() + " must be a pipe, so that the child notices when its parent exits, but is " + command.redirectInput());
+                    "the input of " + command.command().getFirst()
+                            + " must be a pipe, so that the child notices when its parent exits, but is "
+                            + command.redirectInput());
         }
         assert !Boolean.getBoolean("bourse.unit-test") : "a test that starts a process is named *IT, not *Test";
         return command.start();

@@ -1,6 +1,6 @@
 /**
- * Starts and ends other processes, for the supervisor, the failure suite, benchmarks and tests. Command lines flow in.
- * Running processes, their logs and their output flow out.
+ * Starts and stops child processes for the supervisor, failure suite, benchmarks and tests. Takes a command line and
+ * gives access to the running process, its log and its output.
  */
 @NullMarked
 package dev.bourse.platform.process;

@@ -119,7 +119,8 @@ public final class RedisDump implements AutoCloseable {
             case "set" -> List.of(Request.cmd(Command.SMEMBERS, key));
             case "stream" -> List.of(Request.cmd(Command.XRANGE, key, "-", "+"));
             default ->
-                throw new IOException("the key '" + key + "' in Redis has the type " + type + ", which Bourse does not use. Give Bourse a dedicated server, or use --skip=redis");
+                throw new IOException("the key '" + key + "' in Redis has the type " + type
+                        + ", which Bourse does not use. Give Bourse a dedicated server, or use --skip=redis");
         };
     }
 

@@ -1,6 +1,6 @@
 /**
- * The connection to Redis, which reconnects by itself. Commands flow in, answers and messages flow out. All calls fail
- * at once while Redis is unavailable.
+ * A Redis connection that reconnects automatically. Sends commands and delivers responses and pub/sub messages.
+ * Commands fail fast while Redis is unavailable.
  */
 @NullMarked
 package dev.bourse.platform.redis;

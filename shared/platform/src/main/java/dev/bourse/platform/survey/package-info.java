@@ -1,4 +1,4 @@
-/** What a gateway asks all processes for the operator's console, and what they answer. The records are sent as JSON. */
+/** The JSON queries and responses that a gateway exchanges with all processes to populate the operator console. */
 @NullMarked
 package dev.bourse.platform.survey;
 

@@ -36,7 +36,8 @@ public record LatencyThresholds(Duration general, Map<FlowHop, Duration> own) {
             } else {
                 settings.fault(
                         "latency.thresholds",
-                        "must be a hop and a duration, such as match:500us or state:5ms, but is '" + entry + "'. The hops are " + FlowHop.words());
+                        "must be a hop and a duration, such as match:500us or state:5ms, but is '" + entry
+                                + "'. The hops are " + FlowHop.words());
             }
         }
         return new LatencyThresholds(

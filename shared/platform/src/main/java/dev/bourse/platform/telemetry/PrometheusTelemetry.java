@@ -159,14 +159,12 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
         CountedFlow(Telemetry telemetry) {
             for (Stage stage : Stage.values()) {
                 String[] tags = {"stage", stage.wireName()};
-                duplicates.put(
-                        stage, telemetry.counter("batches.duplicate", "Duplicate batches dropped", tags));
+                duplicates.put(stage, telemetry.counter("batches.duplicate", "Duplicate batches dropped", tags));
                 stale.put(
                         stage,
-                        telemetry.counter("batches.stale", "Batches dropped because they came from a previous owner", tags));
-                gaps.put(
-                        stage,
-                        telemetry.counter("batches.gaps", "Batches that arrived out of order", tags));
+                        telemetry.counter(
+                                "batches.stale", "Batches dropped because they came from a previous owner", tags));
+                gaps.put(stage, telemetry.counter("batches.gaps", "Batches that arrived out of order", tags));
                 lost.put(
                         stage,
                         telemetry.counter("batches.lost", "Batches lost because no sender still retains them", tags));
@@ -178,7 +176,9 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
                 conflated.put(
                         stage,
                         telemetry.counter(
-                                "observers.made.up", "Conflated batches sent instead of missed or oversized batches", tags));
+                                "observers.made.up",
+                                "Conflated batches sent instead of missed or oversized batches",
+                                tags));
                 removed.put(
                         stage,
                         telemetry.counter(

@@ -1,6 +1,6 @@
 /**
- * Metrics, latencies, health checks and logs of a process. Counts and times flow in. Prometheus text, JSON and log
- * lines flow out.
+ * Metrics, latencies, health checks and logging. Collects counts and timings, and exports them as Prometheus text, JSON
+ * and log lines.
  */
 @NullMarked
 package dev.bourse.platform.telemetry;

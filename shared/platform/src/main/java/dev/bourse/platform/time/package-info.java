@@ -1,4 +1,4 @@
-/** The time of day and the monotonic time, from the system or from a test. */
+/** Wall clock and monotonic time, provided by the system or controlled by a test. */
 @NullMarked
 package dev.bourse.platform.time;
 

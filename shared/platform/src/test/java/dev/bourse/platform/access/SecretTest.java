@@ -25,7 +25,7 @@ class SecretTest {
         assertThatThrownBy(() -> Secret.of(bytes)).hasMessageContaining("31");
         assertThatThrownBy(() -> Secret.ofText(Base64.getUrlEncoder().encodeToString(bytes)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("32 bytes or more, not 31");
+                .hasMessageContaining("at least 32 bytes long, but has 31");
         assertThatThrownBy(() -> Secret.ofText("")).hasMessageContaining("not 0");
     }
 }

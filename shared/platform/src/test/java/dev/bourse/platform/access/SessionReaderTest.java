@@ -96,7 +96,7 @@ class SessionReaderTest {
                 .isInstanceOfSatisfying(
                         Unknown.class,
                         unknown -> assertThat(unknown.reason())
-                                .contains("has not answered")
+                                .contains("has not responded")
                                 .contains("connection refused"));
         assertThat(reader.token("an API key", NOW)).isEqualTo(new Unauthenticated());
 
@@ -116,7 +116,7 @@ class SessionReaderTest {
 
         assertThatThrownBy(() -> reader.update(key, old, NOW + 10_001)).hasMessageContaining("clocks differ");
         String forged = new EndedSessions("run-1", 0, 0, NOW + 4_000, List.of()).write(OTHER);
-        assertThatThrownBy(() -> reader.update(key, forged, NOW + 4_000)).hasMessageContaining("wrong signature");
+        assertThatThrownBy(() -> reader.update(key, forged, NOW + 4_000)).hasMessageContaining("invalid signature");
         String hole = new EndedSessions("run-1", 5, 6, NOW + 4_000, List.of("s9")).write(KEY);
         assertThatThrownBy(() -> reader.update(key, hole, NOW + 4_000)).hasMessageContaining("is incomplete");
         assertThat(reader.isCurrent(NOW + 4_001)).isFalse();

@@ -91,7 +91,8 @@ class ColdStartIT {
         TestNode.TestCluster cluster = TestNode.cluster();
         TestNode first = start(cluster, "a");
         try {
-            assertThatThrownBy(() -> start(cluster, "b")).hasMessageContainingAll("not the same folder", "log.folders");
+            assertThatThrownBy(() -> start(cluster, "b"))
+                    .hasMessageContainingAll("not the same directory", "log.folders");
             cluster.with("log.folder", folder.resolve("b/../a").toString())
                     .start("test")
                     .close();

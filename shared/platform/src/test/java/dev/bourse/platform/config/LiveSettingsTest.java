@@ -116,7 +116,7 @@ class LiveSettingsTest {
     @Test
     void secretsAreNotTakenFromTheConfiguration() {
         assertThat(SharedSettings.refusal("state.derived", "https://user:password@example.org/ticks"))
-                .hasValueSatisfying(reason -> assertThat(reason).startsWith("state.derived has a secret"));
+                .hasValueSatisfying(reason -> assertThat(reason).startsWith("state.derived contains a secret"));
         assertThat(SharedSettings.refusal("log.levels", "dev.bourse.gateway.identity.Sessions=DEBUG"))
                 .isEmpty();
 

@@ -88,13 +88,11 @@ class SettingsTest {
                 .containsExactly(
                         "a.int: must be a whole number from 1 to 10, but is '11' (--a.int)",
                         "a.text: must be a whole number from 1 to 10, but is 'ten' (--a.text)",
-                        "a.wait: must be a time from 0ms to 2m with its unit (ms, s, m, h, d),"
-                                + " but is '5' (--a.wait)",
+                        "a.wait: must be a duration from 0ms to 2m with a unit (ms, s, m, h, d), but is '5' (--a.wait)",
                         "a.colour: must be one of dark-red, blue, but is 'green' (--a.colour)",
                         "a.address: must be host:port with a port from 0 to 65535," + " but is 'nowhere' (--a.address)",
                         "a.flag: must be true or false, but is 'yes' (--a.flag)",
-                        "a.file: must be a file that exists and can be read, but is '" + folder.resolve("absent")
-                                + "' (--a.file)",
+                        "a.file: must be a readable file, but is '" + folder.resolve("absent") + "' (--a.file)",
                         "a.int: does not go with a.text");
     }
 
@@ -160,12 +158,9 @@ class SettingsTest {
         twice.integer("web.port", 0, 0, 9);
         Settings absent = Settings.of(SettingSources.read(List.of(), Map.of("BOURSE_CONFIG", "/nowhere/at.all")));
 
-        assertThat(twice.faults())
-                .containsExactly(
-                        "--web.port is given twice, give it once",
-                        "web.port is given twice in " + file + ", give it once");
+        assertThat(twice.faults()).containsExactly("--web.port is given twice", "web.port is given twice in " + file);
         assertThat(absent.faults())
-                .containsExactly("--config /nowhere/at.all: cannot be read, give a properties file that exists");
+                .containsExactly("--config /nowhere/at.all: cannot be read, specify an existing properties file");
     }
 
     @Test

@@ -75,7 +75,7 @@ class CertificateIT {
         TestCertificates.create(folder, "other");
         install("one", "other");
         assertThatThrownBy(() -> certificate().load().await())
-                .hasRootCauseMessage("the key does not belong to the certificate")
+                .hasRootCauseMessage("the key does not match the certificate")
                 .isInstanceOf(StartFailure.class);
     }
 

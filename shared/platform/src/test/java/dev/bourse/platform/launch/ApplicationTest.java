@@ -44,7 +44,7 @@ class ApplicationTest {
         assertThat(lines(out))
                 .containsSequence(
                         "--cluster.backups=1",
-                        "    Copies of all data in the cluster, each in another process.",
+                        "    Number of backup copies of the cluster's data, each in a different process.",
                         "    allowed: a whole number from 0 to 6")
                 .containsSequence("--state.size=10", "    allowed: a whole number from 1 to 100")
                 .contains("--management.token=");
@@ -58,8 +58,9 @@ class ApplicationTest {
 
             assertThat(code).isEqualTo(1);
             assertThat(lines(err))
-                    .containsExactly("bourse: port " + taken.getLocalPort() + " on 127.0.0.1 is taken, end what listens"
-                            + " there or choose another with --management.port=PORT");
+                    .containsExactly("bourse: port " + taken.getLocalPort()
+                            + " on 127.0.0.1 is in use, stop the process that is using it or choose another"
+                            + " port with --management.port=PORT");
         }
     }
 

@@ -32,7 +32,7 @@ class WatchdogTest {
     void anErrorThatEndsAThreadEndsTheProcess() {
         Watchdog.onDeath(health, "reporting", new StackOverflowError());
         check(Watchdog.FAILED_CHECKS);
-        assertThat(ends).containsExactly("threads: reporting has ended with java.lang.StackOverflowError");
+        assertThat(ends).containsExactly("threads: reporting terminated with java.lang.StackOverflowError");
     }
 
     private void check(int times) {

@@ -155,7 +155,8 @@ public final class Installer {
             Path executable = installedIn(folder, program)
                     .filter(program.check())
                     .findFirst()
-                    .orElseThrow(() -> new IOException("its packages contain no " + program.title() + " that runs here"));
+                    .orElseThrow(
+                            () -> new IOException("its packages contain no " + program.title() + " that runs here"));
             Files.write(folder.resolve(COMPLETE), packages);
             return Optional.of(executable);
         } catch (IOException failed) {

@@ -1,7 +1,7 @@
 /**
- * Finds the programs of other makers that Bourse and its tests need, and installs missing ones into the user's cache
- * without root. The description of a program flows into the {@link dev.bourse.programs.Installer}, and the path of an
- * executable flows out. Packages come from Debian or conda-forge, through their own clients.
+ * Locates the third-party programs that Bourse and its tests need. Given a program description,
+ * {@link dev.bourse.programs.Installer} returns the path to its executable. Missing programs are installed from Debian
+ * or conda-forge into the user's cache, without root.
  */
 @NullMarked
 package dev.bourse.programs;

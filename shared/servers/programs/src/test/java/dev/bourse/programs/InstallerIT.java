@@ -99,8 +99,8 @@ class InstallerIT {
 
         assertThatThrownBy(() -> installer().provide(Programs.POSTGRES))
                 .isInstanceOf(MissingProgramException.class)
-                .hasMessage("this machine has no PostgreSQL 15 or newer, and it could not be installed"
-                        + " (Debian: E: no network). Install it with: sudo apt-get install postgresql");
+                .hasMessage("PostgreSQL 15 or newer was not found, and it could not be installed (Debian: E:"
+                        + " no network). Install it with: sudo apt-get install postgresql");
     }
 
     @Test
@@ -108,7 +108,7 @@ class InstallerIT {
         script("bin/brew", "exit 1");
 
         assertThatThrownBy(() -> installer().provide(Programs.REDIS))
-                .hasMessage("this machine has no Redis or Valkey 7 or newer. Install it with: brew install valkey");
+                .hasMessage("Redis or Valkey 7 or newer was not found. Install it with: brew install valkey");
     }
 
     private Installer installer() {

@@ -113,7 +113,8 @@ final class PageTables {
                         each.fill().signal().map(signal -> signal.signalClass()).orElse("")))
                 .collect(Collectors.joining());
         String count = fills > MAX_TRADES
-                ? String.format(Locale.ROOT, "first %,d of %,d; see the trades table for the full list", MAX_TRADES, fills)
+                ? String.format(
+                        Locale.ROOT, "first %,d of %,d; see the trades table for the full list", MAX_TRADES, fills)
                 : Long.toString(fills);
         String head = row("th", "Time", "Symbol", "Side", "Quantity", "Price", "Fee", "Position", "Signal");
         return "<h2>Trades " + element("small", count) + "</h2>" + (fills == 0 ? "" : scrolling("trades", head + rows));

@@ -1,7 +1,4 @@
-/**
- * The page of a backtest. Prices, fills and equity flow in. One HTML text with charts flows out, which needs no script
- * and no other file.
- */
+/** Renders a backtest's prices, fills and equity as a self-contained HTML report with charts and no scripts. */
 @NullMarked
 package dev.bourse.backtest.report;
 

@@ -85,7 +85,10 @@ public final class AnalyseBench implements Callable<Integer> {
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "FILE", description = "File types to measure.")
     private List<FileKind> kinds = List.of(FileKind.values());
 
-    @Option(names = "--runs", paramLabel = "N", description = "Number of bars-only and DuckDB runs. The median is reported.")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "Number of bars-only and DuckDB runs. The median is reported.")
     private int runs = 3;
 
     /** Processor time and peak resident memory of the whole process, with its rate and the output that it wrote. */

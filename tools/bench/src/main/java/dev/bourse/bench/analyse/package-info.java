@@ -1,4 +1,4 @@
-/** Measures the analysis of files. Generated trades flow in, and rates and memory flow out as a table. */
+/** Runs {@code analyse} on generated trades and reports throughput and memory use. */
 @NullMarked
 package dev.bourse.bench.analyse;
 

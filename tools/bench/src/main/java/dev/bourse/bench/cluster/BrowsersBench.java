@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "browsers",
-        description = "Compare one web process with the Vert.x event bus bridge, serving browsers with different views.")
+        description =
+                "Compare one web process with the Vert.x event bus bridge, serving browsers with different views.")
 public final class BrowsersBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 5_000;
     private static final int ROWS = 40;

@@ -1,4 +1,7 @@
-/** Measures an analysis with a process for each group: its frames to browsers, and the change of a large engine. */
+/**
+ * Benchmarks a signal pipeline with one process per verticle group: fan-out to browsers, and hot-swapping a large
+ * engine.
+ */
 @NullMarked
 package dev.bourse.bench.cluster;
 

@@ -1,6 +1,6 @@
 /**
- * Measures the exchange core with accounts, risk rules and SBE messages on one thread, and the duration of a restart.
- * It compares the core with one that does nothing.
+ * Benchmarks the single-threaded exchange core, including accounts, risk checks and SBE messages, against a no-op
+ * baseline. Also measures restart time.
  */
 @NullMarked
 package dev.bourse.bench.core;

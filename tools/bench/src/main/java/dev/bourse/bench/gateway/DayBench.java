@@ -32,7 +32,9 @@ import picocli.CommandLine.Option;
  * Puts a whole {@code bourse run} under the load of an exchange with a billion orders a day: the rush at the open, then
  * the average rate. Orders that a phase cannot send in time are dropped, so the achieved rate can be lower.
  */
-@Command(name = "day", description = "Measure the open and intraday trading in 100 stocks, with market data, reports and history.")
+@Command(
+        name = "day",
+        description = "Measure the open and intraday trading in 100 stocks, with market data, reports and history.")
 public final class DayBench implements Callable<Integer> {
     static final int STOCKS = 100;
     static final int MEMBERS = 16;
@@ -63,7 +65,10 @@ public final class DayBench implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of trading after the open.")
     private int seconds = 60;
 
-    @Option(names = "--warm-up", paramLabel = "N", description = "Warm-up time in seconds before the open, at a quarter of --rate.")
+    @Option(
+            names = "--warm-up",
+            paramLabel = "N",
+            description = "Warm-up time in seconds before the open, at a quarter of --rate.")
     private int warmUpSeconds = 30;
 
     @Option(names = "--plot", paramLabel = "FILE", description = "SVG file for the percentile plot.")

@@ -29,7 +29,9 @@ import picocli.CommandLine.Option;
  * cost every gateway repeats. Finally the query model is stalled, which leaves the CPU to the critical path, as if the
  * model ran on another machine.
  */
-@Command(name = "gateway", description = "Measure the critical path: members, the binary gateway and one journaled node.")
+@Command(
+        name = "gateway",
+        description = "Measure the critical path: members, the binary gateway and one journaled node.")
 public final class GatewayBench implements Callable<Integer> {
     private static final int LOW_RATE = 2_000;
     /** High enough to measure a gateway's CPU time, and low enough for two gateways on two cores. */
@@ -49,7 +51,11 @@ public final class GatewayBench implements Callable<Integer> {
     @Option(names = "--forced", description = "Fsync the journal, as in production. The null server fsyncs a file too.")
     private boolean forced;
 
-    @Option(names = "--only", paramLabel = "PART", split = ",", description = "Parts to measure: path, curve, scaling, isolated.")
+    @Option(
+            names = "--only",
+            paramLabel = "PART",
+            split = ",",
+            description = "Parts to measure: path, curve, scaling, isolated.")
     private List<Part> parts = List.of(Part.values());
 
     @Option(names = "--plot", paramLabel = "FILE", description = "SVG file for the plot of latency against throughput.")

@@ -26,7 +26,9 @@ import picocli.CommandLine.Option;
  * Measures the time from an order to its execution for all four protocols, beside a server that answers at once. Each
  * order buys from a large resting order. The protocols take turns, so that other load affects all of them.
  */
-@Command(name = "protocols", description = "Measure order-to-execution latency over the binary protocol, WebSocket, REST and FIX.")
+@Command(
+        name = "protocols",
+        description = "Measure order-to-execution latency over the binary protocol, WebSocket, REST and FIX.")
 public final class ProtocolsBench implements Callable<Integer> {
     static final int SYMBOLS = 10;
 
@@ -55,7 +57,9 @@ public final class ProtocolsBench implements Callable<Integer> {
     @Option(names = "--forced", description = "Fsync the journal, as in production. The null server fsyncs a file too.")
     private boolean forced;
 
-    @Option(names = "--g1", description = "Use G1, as 'run' does, instead of the garbage collector that 'start gateway' uses.")
+    @Option(
+            names = "--g1",
+            description = "Use G1, as 'run' does, instead of the garbage collector that 'start gateway' uses.")
     private boolean g1;
 
     @Option(names = "--slow-reader", description = "Add an output reader that cannot keep up.")

@@ -1,6 +1,6 @@
 /**
- * Measures orders through the gateway: their round trip by each protocol, beside a server that answers at once, and a
- * trading day through the whole system.
+ * Measures order round trips through the gateway for each protocol against a no-op server, and a trading day end to
+ * end.
  */
 @NullMarked
 package dev.bourse.bench.gateway;

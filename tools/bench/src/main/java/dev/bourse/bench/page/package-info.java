@@ -1,4 +1,4 @@
-/** The benchmark of the page. It is a script in webroot, because it drives Chromium as the page's tests do. */
+/** Launches the web UI benchmark, a script in webroot that drives Chromium in the same way as the browser tests. */
 @NullMarked
 package dev.bourse.bench.page;
 

@@ -45,7 +45,10 @@ public final class PipelineBench implements Runnable {
     @Option(names = "--only", split = ",", paramLabel = "PART", description = "Parts to measure: stages, latency, jet.")
     private List<Part> parts = List.of(Part.values());
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Number of ticks per instrument in the comparison with Jet.")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Number of ticks per instrument in the comparison with Jet.")
     private int rounds = 600;
 
     private enum Part {

@@ -1,6 +1,6 @@
 /**
- * Measures feed, state and classification in one process over the event bus, at full speed and at a fixed rate. It
- * compares them with stages that do nothing.
+ * Benchmarks the feed, state and classification stages against no-op stages. They run in one process over the event
+ * bus, at full speed and at a fixed rate.
  */
 @NullMarked
 package dev.bourse.bench.pipeline;

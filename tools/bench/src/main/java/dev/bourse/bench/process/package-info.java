@@ -1,4 +1,4 @@
-/** Starts further JVMs for a benchmark. They end with the benchmark. */
+/** Starts additional JVMs that exit when the benchmark does. */
 @NullMarked
 package dev.bourse.bench.process;
 

@@ -1,7 +1,4 @@
-/**
- * Measures the latency and throughput of commands through client, log, journal and core. It compares the exchange with
- * a service that does nothing.
- */
+/** Measures command latency and throughput through the client, log, journal and core, against a no-op service. */
 @NullMarked
 package dev.bourse.bench.sequencer;
 

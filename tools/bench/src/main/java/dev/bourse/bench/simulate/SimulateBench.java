@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 public final class SimulateBench implements Callable<Integer> {
     private static final int MAX_MINUTES = 240;
 
-    @Option(names = "--minutes", paramLabel = "N", description = "Minutes of the default market to simulate, starting at the open.")
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "Minutes of the default market to simulate, starting at the open.")
     private int minutes = 60;
 
     @Option(names = "--runs", paramLabel = "N", description = "Number of runs per variant. The median is reported.")

@@ -1,4 +1,4 @@
-/** The speed of a market in virtual time, beside that of the core alone. */
+/** Compares the throughput of a simulated market in virtual time with the bare core. */
 @NullMarked
 package dev.bourse.bench.simulate;
 

@@ -30,7 +30,9 @@ import picocli.CommandLine.Option;
  * Runs the default market through many short days, so that snapshots, the end of the day and retention happen again and
  * again. What still grows in the last third would fill the machine sooner or later.
  */
-@Command(name = "weeks", description = "Track the default market's memory, disk, threads and open files over many trading days.")
+@Command(
+        name = "weeks",
+        description = "Track the default market's memory, disk, threads and open files over many trading days.")
 public final class WeeksBench implements Callable<Integer> {
     private static final int SAMPLES = 180;
     private static final double MEGABYTE = 1 << 20;

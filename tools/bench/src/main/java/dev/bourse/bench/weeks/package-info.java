@@ -1,6 +1,6 @@
 /**
- * Shows whether a market can run for weeks. It runs the default market on a clock whose days are short, samples what
- * the process and its servers use, and plots that.
+ * Checks that a market can run for weeks. Runs the default market with shortened days, and plots the resource usage of
+ * the process and its servers.
  */
 @NullMarked
 package dev.bourse.bench.weeks;

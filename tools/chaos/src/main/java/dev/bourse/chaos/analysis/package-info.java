@@ -1,7 +1,7 @@
 /**
- * The simulation of the analysis: the production classes of data, state and classification, and readers of signals, on
- * a model of Hazelcast. A seed flows in and chooses the cluster and its faults. A failure flows out if states or
- * signals differ from those of an undisturbed run.
+ * Deterministic simulation of the signal pipeline, which runs the production data, state and classification code and
+ * signal readers on a model of Hazelcast. A seed determines the cluster and its faults. A run fails if its states or
+ * signals differ from a fault-free run.
  */
 @NullMarked
 package dev.bourse.chaos.analysis;

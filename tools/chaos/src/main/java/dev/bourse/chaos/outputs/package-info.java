@@ -1,6 +1,7 @@
 /**
- * The seeded simulation of the groups that follow the exchange's outputs. The nodes' service, gateways, market data,
- * reporting and history are the production classes. Aeron and PostgreSQL are models of what they promise.
+ * Deterministic simulation of the verticle groups that consume the exchange's outputs. The node service, gateways,
+ * market data, reporting and history run production code. Aeron and PostgreSQL are replaced by models of their
+ * guarantees.
  */
 @NullMarked
 package dev.bourse.chaos.outputs;

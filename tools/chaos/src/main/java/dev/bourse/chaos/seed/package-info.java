@@ -1,6 +1,6 @@
 /**
- * The kernel of the simulator: processes, time, a network and disks in one thread. A seed flows in and decides every
- * delay and fault. The digest of the run flows out, or the first broken invariant.
+ * The simulation kernel, which models processes, time, the network and disks in one thread. A seed determines every
+ * delay and fault. A run produces a digest or reports the first invariant violation.
  */
 @NullMarked
 package dev.bourse.chaos.seed;

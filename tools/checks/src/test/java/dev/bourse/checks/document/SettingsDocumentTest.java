@@ -68,7 +68,7 @@ class SettingsDocumentTest {
     /** A number, a time or a choice can name nothing. Free text can, so somebody must have looked at each. */
     @Test
     void noSharedSettingCanNameAFileAProgramAnAddressOrASecret() {
-        assertThat(shared().filter(setting -> !setting.allowed().matches("(a whole number|a time|one of) .*"))
+        assertThat(shared().filter(setting -> !setting.allowed().matches("(a whole number|a duration|one of) .*"))
                         .map(Setting::key))
                 .containsExactly(
                         "classification.engines",
@@ -183,10 +183,10 @@ class SettingsDocumentTest {
     private static String allowed(Setting setting) {
         return setting.allowed()
                 .replace("a whole number from ", "")
-                .replace("a time from ", "")
-                .replace("texts with commas between them", "a list")
-                .replace("any text", "text")
-                .replaceFirst(" with its unit.*", "")
+                .replace("a duration from ", "")
+                .replace("a comma-separated list", "a list")
+                .replace("any string", "text")
+                .replaceFirst(" with a unit.*", "")
                 .replace("to " + Long.MAX_VALUE, "or more")
                 .replace(Long.MIN_VALUE + " or more", "any number");
     }

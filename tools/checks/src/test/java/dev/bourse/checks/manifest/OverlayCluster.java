@@ -111,7 +111,7 @@ final class OverlayCluster implements AutoCloseable {
             if (!pod.name().startsWith("bourse-web")) {
                 awaitProbe(pod, isServer(pod) ? "readinessProbe" : "startupProbe");
             } else {
-                await().pollInterval(Polling.SLOW).until(() -> log(pod).contains("waiting for a member"));
+                await().pollInterval(Polling.SLOW).until(() -> log(pod).contains("waiting for a cluster member"));
             }
         }
         serversFirst.forEach(pod -> awaitProbe(pod, "readinessProbe"));

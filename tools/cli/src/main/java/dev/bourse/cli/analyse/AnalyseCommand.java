@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
         name = "analyse",
         description = {
             "Compute bars, states, signals and a scorecard from trade, quote or bar files.",
-            "Invalid rows are written to rejects.csv. The exit code is 1 for an invalid file or setting, 2" + " for an invalid command line, and 3 if rows were dropped or an engine failed."
+            "Invalid rows are written to rejects.csv. The exit code is 1 for an invalid file or setting, 2"
+                    + " for an invalid command line, and 3 if rows were dropped or an engine failed."
         })
 public final class AnalyseCommand implements Callable<Integer> {
 
@@ -54,8 +55,8 @@ public final class AnalyseCommand implements Callable<Integer> {
             names = "--tables",
             split = ",",
             paramLabel = "TABLE",
-            description =
-                    "Tables to compute and write (default: bars,states,signals,scorecard). Computing only" + " bars is fastest.")
+            description = "Tables to compute and write (default: bars,states,signals,scorecard). Computing only"
+                    + " bars is fastest.")
     private List<Table> tables = List.of(Table.values());
 
     @Option(names = "--trades", description = "Also write each trade with the prevailing quote.")
@@ -73,17 +74,18 @@ public final class AnalyseCommand implements Callable<Integer> {
             split = ",(?![^(]*\\))",
             splitSynopsisLabel = ",",
             paramLabel = "ENGINE",
-            description = "Engines to run: engine IDs, scans, or .scan, .py and .onnx files (default:" + " range,crossover,reversion).")
+            description = "Engines to run: engine IDs, scans, or .scan, .py and .onnx files (default:"
+                    + " range,crossover,reversion).")
     private List<String> engines = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException {
         if (!engines.isEmpty() && !tables.contains(Table.SIGNALS)) {
-            throw new IllegalArgumentException("--engines: '" + String.join(",", engines) + "' requires the signals table, add it to --tables");
+            throw new IllegalArgumentException(
+                    "--engines: '" + String.join(",", engines) + "' requires the signals table, add it to --tables");
         }
         if (tables.contains(Table.SCORECARD) && !tables.contains(Table.SIGNALS)) {
-            throw new IllegalArgumentException(
-                    "--tables: 'scorecard' requires the signals table, add it to the list");
+            throw new IllegalArgumentException("--tables: 'scorecard' requires the signals table, add it to the list");
         }
         input.checkOutput(directory);
         try (NamedEngines loaded = NamedEngines.load(engines, options)) {

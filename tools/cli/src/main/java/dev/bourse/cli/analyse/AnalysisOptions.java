@@ -27,7 +27,8 @@ public final class AnalysisOptions {
             names = "--bars",
             split = ",",
             paramLabel = "SIZE",
-            description = "Bar sizes, by time (10s, 4h, session), ticks (500t), volume (2.5v) or value" + " (1000000val) (default: 1m,5m,1h,1d,1w,1mo).")
+            description = "Bar sizes, by time (10s, 4h, session), ticks (500t), volume (2.5v) or value"
+                    + " (1000000val) (default: 1m,5m,1h,1d,1w,1mo).")
     private List<String> sizes = new ArrayList<>();
 
     @Option(
@@ -53,8 +54,7 @@ public final class AnalysisOptions {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description =
-                    "Override a state or classification setting, such as state.lookbacks=20,50.")
+            description = "Override a state or classification setting, such as state.lookbacks=20,50.")
     private Map<String, String> settings = Map.of();
 
     private @Nullable StateOptions state;

@@ -25,14 +25,15 @@ public final class InputFiles {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Files or directories containing trades, quotes or bars: CSV, JSON, Parquet, Feather," + " DBN, LOBSTER or ITCH 5.0, optionally compressed as gz, zst, xz or zip.")
+            description = "Files or directories containing trades, quotes or bars: CSV, JSON, Parquet, Feather,"
+                    + " DBN, LOBSTER or ITCH 5.0, optionally compressed as gz, zst, xz or zip.")
     private List<Path> paths = List.of();
 
     @Option(
             names = "--columns",
             paramLabel = "ROLE=COLUMN,...",
-            description =
-                    "Column mapping by name or number, such as time=ts,price=p,size=3 (default: detected" + " from the column names).")
+            description = "Column mapping by name or number, such as time=ts,price=p,size=3 (default: detected"
+                    + " from the column names).")
     private @Nullable String columns;
 
     @Option(
@@ -56,7 +57,10 @@ public final class InputFiles {
     @Option(names = "--time-unit", paramLabel = "s|ms|us|ns", description = "Unit of numeric timestamps.")
     private @Nullable String timeUnit;
 
-    @Option(names = "--date-order", paramLabel = "dmy|mdy", description = "How to read ambiguous dates such as 03/04/2025.")
+    @Option(
+            names = "--date-order",
+            paramLabel = "dmy|mdy",
+            description = "How to read ambiguous dates such as 03/04/2025.")
     private @Nullable String dateOrder;
 
     @Option(names = "--decimal-mark", paramLabel = "point|comma", description = "Decimal separator.")
@@ -77,10 +81,15 @@ public final class InputFiles {
     @Option(
             names = "--price-decimals",
             paramLabel = "N",
-            description = "Number of decimal places in prices. Prices with more are rejected (default: detected" + " per symbol).")
+            description = "Number of decimal places in prices. Prices with more are rejected (default: detected"
+                    + " per symbol).")
     private @Nullable String priceDecimals;
 
-    @Option(names = "--size-decimals", paramLabel = "N", description = "Number of decimal places in sizes. Sizes with more are rejected (default: detected per symbol).")
+    @Option(
+            names = "--size-decimals",
+            paramLabel = "N",
+            description =
+                    "Number of decimal places in sizes. Sizes with more are rejected (default: detected per symbol).")
     private @Nullable String sizeDecimals;
 
     @Option(

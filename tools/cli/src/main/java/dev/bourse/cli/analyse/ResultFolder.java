@@ -31,7 +31,8 @@ public final class ResultFolder implements AutoCloseable {
         try {
             this.lock = FolderLock.acquire(unfinished);
         } catch (FolderLock.InUse used) {
-            throw new IOException("another run is writing to " + directory + ", choose another directory with --out", used);
+            throw new IOException(
+                    "another run is writing to " + directory + ", choose another directory with --out", used);
         }
         discard();
     }

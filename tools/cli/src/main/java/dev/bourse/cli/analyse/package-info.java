@@ -1,6 +1,6 @@
 /**
- * Analyses a recorded file without a cluster, with the same state and classification engines as the groups. A file
- * flows in. Bars, states and signals flow out as CSV, and the number of partitions does not change them.
+ * Analyses recorded files without a cluster, using the same state and classification code as the live pipeline. Writes
+ * tables of bars, states and signals, which do not depend on the number of partitions.
  */
 @NullMarked
 package dev.bourse.cli.analyse;

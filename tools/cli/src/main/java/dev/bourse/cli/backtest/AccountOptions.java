@@ -42,7 +42,8 @@ final class AccountOptions {
     @Option(
             names = "--multiplier",
             paramLabel = "N",
-            description = "Contract multiplier, the value of one point (default: 1, or the standard multiplier" + " for well-known futures).")
+            description = "Contract multiplier, the value of one point (default: 1, or the standard multiplier"
+                    + " for well-known futures).")
     private @Nullable String multiplier;
 
     @Option(
@@ -61,8 +62,8 @@ final class AccountOptions {
             names = "--rate",
             split = ",",
             paramLabel = "CODE=RATE",
-            description =
-                    "Exchange rate for another currency, either fixed (EUR=1.08) or taken from a symbol in" + " the files (EUR=EURUSD, JPY=1/USDJPY).")
+            description = "Exchange rate for another currency, either fixed (EUR=1.08) or taken from a symbol in"
+                    + " the files (EUR=EURUSD, JPY=1/USDJPY).")
     private Map<String, String> rates = new TreeMap<>();
 
     @Option(
@@ -71,7 +72,10 @@ final class AccountOptions {
             description = "Benchmark instrument (default: buy and hold all instruments).")
     private @Nullable String benchmark;
 
-    @Option(names = "--from", paramLabel = "TIME", description = "Start date or time. Earlier data is used only for warm-up.")
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            description = "Start date or time. Earlier data is used only for warm-up.")
     private @Nullable String from;
 
     @Option(names = "--to", paramLabel = "TIME", description = "End date (inclusive) or end time.")
@@ -117,7 +121,8 @@ final class AccountOptions {
         Map<String, ContractTerms> contracts = new TreeMap<>();
         for (String symbol : symbols) {
             if (!inFiles && (file.lot(symbol).isPresent() || file.expiry(symbol).isPresent())) {
-                throw refused("--instruments", symbol, "a file without lot and expiry for a simulated market or a replay");
+                throw refused(
+                        "--instruments", symbol, "a file without lot and expiry for a simulated market or a replay");
             }
             BigDecimal point = multiplier(symbol, file, inFiles);
             boolean future = leverage == null && point.compareTo(BigDecimal.ONE) != 0;
@@ -142,7 +147,9 @@ final class AccountOptions {
                 .or(() -> Optional.ofNullable(multiplier).map(text -> positive("--multiplier", text)))
                 .or(() -> KnownSymbols.multiplier(symbol));
         if (known.isEmpty() && inFiles && KnownSymbols.looksLikeDerivative(symbol)) {
-            throw new IllegalArgumentException(symbol + " looks like a derivative, but its contract terms are unknown. Set its point value with" + " --multiplier or --instruments (1 for a stock)");
+            throw new IllegalArgumentException(
+                    symbol + " looks like a derivative, but its contract terms are unknown. Set its point value with"
+                            + " --multiplier or --instruments (1 for a stock)");
         }
         return known.orElse(BigDecimal.ONE);
     }
@@ -160,10 +167,12 @@ final class AccountOptions {
             }
         });
         if (!options.isEmpty()) {
-            warnings.add("Options are settled in cash at expiry and never exercised, and the margin for a short" + " option is only its market value: " + some(options) + ".");
+            warnings.add("Options are settled in cash at expiry and never exercised, and the margin for a short"
+                    + " option is only its market value: " + some(options) + ".");
         }
         if (!others.isEmpty()) {
-            warnings.add("Derivatives without an expiry in --instruments are held until their price data ends." + " Rolls, exercise and funding are not modelled: " + some(others) + ".");
+            warnings.add("Derivatives without an expiry in --instruments are held until their price data ends."
+                    + " Rolls, exercise and funding are not modelled: " + some(others) + ".");
         }
     }
 
@@ -184,7 +193,9 @@ final class AccountOptions {
                 some(contracts.entrySet().stream()
                         .filter(each -> each.getValue().multiplier().compareTo(BigDecimal.ONE) != 0
                                 || each.getValue().leverage().compareTo(invested()) != 0)
-                        .map(each -> each.getKey() + " at " + each.getValue().multiplier().toPlainString() + " per point with leverage " + each.getValue().leverage().toPlainString())
+                        .map(each -> each.getKey() + " at "
+                                + each.getValue().multiplier().toPlainString() + " per point with leverage "
+                                + each.getValue().leverage().toPlainString())
                         .toList()));
         described.put(
                 "Rates", some(rates.entrySet().stream().map(Object::toString).toList()));
@@ -218,7 +229,9 @@ final class AccountOptions {
             if (!code.isEmpty() && !code.equals(own)) {
                 ContractTerms.Rate rate = given.remove(code);
                 if (rate == null) {
-                    throw new IllegalArgumentException("the prices of " + some(ofCode) + " are in " + code + ", but the account is in " + own + ". Add --rate " + code + "=RATE, or correct the currency with --instruments");
+                    throw new IllegalArgumentException(
+                            "the prices of " + some(ofCode) + " are in " + code + ", but the account is in " + own
+                                    + ". Add --rate " + code + "=RATE, or correct the currency with --instruments");
                 }
                 ofCode.forEach(symbol -> ofSymbols.put(symbol, rate));
             }
@@ -237,11 +250,13 @@ final class AccountOptions {
                 .filter(code -> !given.containsKey(code))
                 .toList();
         if (codes.size() > 1 && !codes.equals(List.of("", "USD"))) {
-            throw new IllegalArgumentException("the instruments use several currencies: " + codes.stream()
+            throw new IllegalArgumentException("the instruments use several currencies: "
+                    + codes.stream()
                             .map(code ->
                                     byCurrency.getOrDefault(code, List.of()).getFirst()
                                             + (code.isEmpty() ? " in an unknown currency" : " in " + code))
-                            .collect(Collectors.joining(", ")) + ". Set the account currency with --currency, and the exchange rates with --rate");
+                            .collect(Collectors.joining(", "))
+                    + ". Set the account currency with --currency, and the exchange rates with --rate");
         }
         return codes.isEmpty() ? "" : codes.getLast();
     }

@@ -36,8 +36,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backtest",
         description = {
-            "Backtest a strategy or an engine's signals on historical data, an order book replay or a" + " simulated market.",
-            "Writes the trades, equity curve, performance metrics and report.html. Exit codes are the same" + " as for analyse."
+            "Backtest a strategy or an engine's signals on historical data, an order book replay or a"
+                    + " simulated market.",
+            "Writes the trades, equity curve, performance metrics and report.html. Exit codes are the same"
+                    + " as for analyse."
         },
         modelTransformer = BacktestCommand.OptionalFiles.class)
 public final class BacktestCommand implements Callable<Integer> {
@@ -64,7 +66,8 @@ public final class BacktestCommand implements Callable<Integer> {
             names = "--replay",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Order book recording to trade against. With no recording and no input files, the" + " backtest uses simulated traders.")
+            description = "Order book recording to trade against. With no recording and no input files, the"
+                    + " backtest uses simulated traders.")
     private List<Path> recordings = List.of();
 
     @Option(names = "--out", paramLabel = "DIR", description = "Output directory (default: result).")
@@ -137,7 +140,8 @@ public final class BacktestCommand implements Callable<Integer> {
             return run(followed);
         } catch (ArithmeticException overflow) {
             throw new IllegalArgumentException(
-                    "numeric overflow (" + overflow.getMessage() + "), check --cash, --quantity, --slippage-bps, --latency and the strategy",
+                    "numeric overflow (" + overflow.getMessage()
+                            + "), check --cash, --quantity, --slippage-bps, --latency and the strategy",
                     overflow);
         }
     }

@@ -45,7 +45,8 @@ final class RecordingSurvey {
         JUMP("Price jumps by a factor of 1.45 or more, which suggest a missing split or a bad price"),
         ZERO("Trades and quotes at a price of 0, which produce no fills"),
         CROSSED("Crossed quotes (bid above ask), which produce no fills"),
-        NEGATIVE("Instruments with negative prices, for which margin and fees use prices shifted up by twice" + " the magnitude of the lowest price"),
+        NEGATIVE("Instruments with negative prices, for which margin and fees use prices shifted up by twice"
+                + " the magnitude of the lowest price"),
         GAP("Gaps of more than 14 days"),
         ENDED("Instruments whose data ends more than 14 days early, settled at their last price"),
         EMPTY_BAR("Bars with a volume of 0, which produce no fills"),

@@ -38,6 +38,8 @@ final class SignalTrader implements BacktestTrader {
     public List<String> warnings() {
         return untraded.isEmpty()
                 ? List.of()
-                : List.of("Instruments without an order: " + untraded.size() + ". They had no signal to trade, or their position is below the minimum size (see" + " --quantity, --leverage and --size-decimals).");
+                : List.of("Instruments without an order: " + untraded.size()
+                        + ". They had no signal to trade, or their position is below the minimum size (see"
+                        + " --quantity, --leverage and --size-decimals).");
     }
 }

@@ -33,16 +33,26 @@ final class SweepOptions {
     @Option(names = "--seeds", paramLabel = "LIST", description = "Seeds to sweep over, such as 1..100.")
     private @Nullable String seeds;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Number of parallel runs in a sweep (default: one per CPU core).")
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Number of parallel runs in a sweep (default: one per CPU core).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(names = "--python", paramLabel = "COMMAND", description = "Python interpreter (default: python3).")
     private String interpreter = "python3";
 
-    @Option(names = "--timeout", paramLabel = "TIME", description = "Timeout for each strategy callback (default: 30s).")
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description = "Timeout for each strategy callback (default: 30s).")
     private String timeout = "30s";
 
-    @Option(names = "--serve", paramLabel = "SOCKET", hidden = true, description = "Socket for the Python client's Simulation class.")
+    @Option(
+            names = "--serve",
+            paramLabel = "SOCKET",
+            hidden = true,
+            description = "Socket for the Python client's Simulation class.")
     private @Nullable Path socket;
 
     Optional<Path> socket() {

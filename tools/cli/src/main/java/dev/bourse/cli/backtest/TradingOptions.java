@@ -39,7 +39,11 @@ final class TradingOptions {
             description = "Signal classes to go short on (default: inferred from the class names).")
     private Set<String> shortClasses = new TreeSet<>();
 
-    @Option(names = "--hold", split = ",", paramLabel = "CLASS", description = "Signal classes that leave the position unchanged.")
+    @Option(
+            names = "--hold",
+            split = ",",
+            paramLabel = "CLASS",
+            description = "Signal classes that leave the position unchanged.")
     private Set<String> holdClasses = new TreeSet<>();
 
     @Option(names = "--cash", paramLabel = "AMOUNT", description = "Starting cash (default: 100000).")
@@ -51,13 +55,19 @@ final class TradingOptions {
             description = "Position size (default: an equal share of the equity).")
     private @Nullable BigDecimal quantity;
 
-    @Option(names = "--latency", paramLabel = "TIME", description = "Delay before an order reaches the market (default: 10ms).")
+    @Option(
+            names = "--latency",
+            paramLabel = "TIME",
+            description = "Delay before an order reaches the market (default: 10ms).")
     private String latency = "10ms";
 
     @Option(names = "--fee-bps", paramLabel = "N", description = "Fee in basis points of the trade value (default: 1).")
     private BigDecimal feeBps = BigDecimal.ONE;
 
-    @Option(names = "--maker-fee-bps", paramLabel = "N", description = "Maker fee in basis points (default: same as --fee-bps).")
+    @Option(
+            names = "--maker-fee-bps",
+            paramLabel = "N",
+            description = "Maker fee in basis points (default: same as --fee-bps).")
     private @Nullable BigDecimal makerFeeBps;
 
     @Option(names = "--fee-per-unit", paramLabel = "AMOUNT", description = "Additional fee per share (default: 0).")
@@ -72,10 +82,16 @@ final class TradingOptions {
             description = "Slippage on taker fills, in basis points (default: 0).")
     private BigDecimal slippageBps = BigDecimal.ZERO;
 
-    @Option(names = "--money-decimals", paramLabel = "N", description = "Number of decimal places in fees and amounts (default: 2).")
+    @Option(
+            names = "--money-decimals",
+            paramLabel = "N",
+            description = "Number of decimal places in fees and amounts (default: 2).")
     private int moneyDecimals = 2;
 
-    @Option(names = "--interval", paramLabel = "TIME", description = "Sampling interval for the equity curve (default: 1m).")
+    @Option(
+            names = "--interval",
+            paramLabel = "TIME",
+            description = "Sampling interval for the equity curve (default: 1m).")
     private String interval = "1m";
 
     /** @throws IllegalArgumentException if an option is invalid */
@@ -107,7 +123,8 @@ final class TradingOptions {
                 .flatMap(Set::stream)
                 .toList()) {
             if (!free.remove(name)) {
-                throw new IllegalArgumentException("--long, --short and --hold must list classes from " + classes + ", each only once, but include '" + name + "'");
+                throw new IllegalArgumentException("--long, --short and --hold must list classes from " + classes
+                        + ", each only once, but include '" + name + "'");
             }
         }
         BigDecimal fixed = quantity;
@@ -122,7 +139,8 @@ final class TradingOptions {
                 Optional.ofNullable(fixed),
                 invested);
         if (strategy.longClasses().isEmpty() && strategy.shortClasses().isEmpty()) {
-            throw new IllegalArgumentException("specify at least one of the classes " + classes + " with --long or --short");
+            throw new IllegalArgumentException(
+                    "specify at least one of the classes " + classes + " with --long or --short");
         }
         return strategy;
     }
@@ -143,7 +161,9 @@ final class TradingOptions {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("Cash", cash.toPlainString());
         lines.put("Latency", latency);
-        lines.put("Fee rates", feeBps + " bps taker, " + fees().makerBps() + " bps maker, plus " + feePerUnit + " per unit");
+        lines.put(
+                "Fee rates",
+                feeBps + " bps taker, " + fees().makerBps() + " bps maker, plus " + feePerUnit + " per unit");
         if (minFee.signum() != 0) {
             lines.put("Minimum fee", minFee.toPlainString());
         }

@@ -1,4 +1,7 @@
-/** The command {@code backtest}. Recorded files and an engine flow in. Tables and a page with the results flow out. */
+/**
+ * The {@code backtest} command. Runs a strategy or an engine on market data, and writes result tables and an HTML
+ * report.
+ */
 @NullMarked
 package dev.bourse.cli.backtest;
 

@@ -113,7 +113,8 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
         }
         List<Path> all = all(path);
         if (all.isEmpty()) {
-            throw new IOException(path + " contains no complete backup, specify a directory written by './bourse backup'");
+            throw new IOException(
+                    path + " contains no complete backup, specify a directory written by './bourse backup'");
         }
         return read(all.getLast());
     }
@@ -185,7 +186,8 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
     Optional<String> needOfNewerRelease() throws IOException {
         for (Map.Entry<String, SchemaDump> dump : dumps().entrySet()) {
             if (dump.getValue().needsNewerRelease()) {
-                return Optional.of("a newer release has extended the schema " + dump.getKey() + ", so only that release can restore the database");
+                return Optional.of("a newer release has extended the schema " + dump.getKey()
+                        + ", so only that release can restore the database");
             }
         }
         return Optional.empty();
@@ -243,7 +245,8 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
                 && !GatewayDatabase.fingerprint(
                                 Secret.ofText(Files.readString(secret).strip()))
                         .equals(fingerprint.get())) {
-            faults.add("the users in the database were created with a different secret from the one in" + " gateway.secret-file");
+            faults.add("the users in the database were created with a different secret from the one in"
+                    + " gateway.secret-file");
         }
         if (has(Store.EXCHANGE)) {
             Timelines journal = Timelines.parse(manifest.text("timelines"));
@@ -253,7 +256,8 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
                         value(dumps, column[0], column[1], "timelines").orElse(""));
                 Timelines.Place place = journal.locate(stored, Long.MAX_VALUE);
                 if (place instanceof Timelines.Foreign || place instanceof Timelines.Later) {
-                    faults.add("the schema " + column[0] + " belongs to " + stored.describe() + ", but the journal belongs to " + journal.describe());
+                    faults.add("the schema " + column[0] + " belongs to " + stored.describe()
+                            + ", but the journal belongs to " + journal.describe());
                 }
             }
         }

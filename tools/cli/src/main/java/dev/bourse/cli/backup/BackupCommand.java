@@ -40,7 +40,10 @@ import picocli.CommandLine.Unmatched;
         customSynopsis = "bourse backup DIR [OPTIONS] [--KEY=VALUE...]",
         description = {
             "Back up a market's stores and secrets, even while it is trading.",
-            "Each run adds a full backup to DIR, sharing unchanged files with the previous backup. By" + " default, it backs up the stores of the last 'run' or 'start all --trading' in the current" + " directory. For other deployments, pass the settings that locate the stores, such as" + " exchange.archive and database.url."
+            "Each run adds a full backup to DIR, sharing unchanged files with the previous backup. By"
+                    + " default, it backs up the stores of the last 'run' or 'start all --trading' in the current"
+                    + " directory. For other deployments, pass the settings that locate the stores, such as"
+                    + " exchange.archive and database.url."
         })
 public final class BackupCommand implements Callable<Integer> {
     @Spec
@@ -62,10 +65,13 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "How long to wait for the journal to include all acknowledged commands (default: 3m)." + " Use 0s to back up the journal as it is.")
+            description = "How long to wait for the journal to include all acknowledged commands (default: 3m)."
+                    + " Use 0s to back up the journal as it is.")
     private String wait = "3m";
 
-    @Option(names = "--trading", description = "Back up the stores of 'start all --trading', regardless of which command ran last.")
+    @Option(
+            names = "--trading",
+            description = "Back up the stores of 'start all --trading', regardless of which command ran last.")
     private boolean trading;
 
     @Unmatched
@@ -117,7 +123,8 @@ public final class BackupCommand implements Callable<Integer> {
         Instant now = Instant.ofEpochMilli(Clock.SYSTEM.millis());
         List<Path> all = Backup.all(folder);
         if (!all.isEmpty() && String.valueOf(all.getLast().getFileName()).compareTo(Backup.name(now)) >= 0) {
-            throw new IOException("the current time is " + now + ", but the backup " + all.getLast() + " is dated later. Check the clock, or move that backup elsewhere");
+            throw new IOException("the current time is " + now + ", but the backup " + all.getLast()
+                    + " is dated later. Check the clock, or move that backup elsewhere");
         }
         return now;
     }

@@ -65,7 +65,9 @@ final class BackupWriter {
     static List<String> missing(Site site, Set<Store> wanted, Servers servers) {
         List<String> faults = new ArrayList<>();
         if (wanted.contains(Store.EXCHANGE) && Journals.folders(site).isEmpty()) {
-            faults.add("there is no journal in " + site.nodes().getFirst() + ". Run this in the market's directory, set exchange.directory or exchange.archive, or" + " use --skip=exchange");
+            faults.add("there is no journal in " + site.nodes().getFirst()
+                    + ". Run this in the market's directory, set exchange.directory or exchange.archive, or"
+                    + " use --skip=exchange");
         }
         if (wanted.contains(Store.DATABASE) && !servers.hasDatabase()) {
             faults.add("there is no database in " + site.postgres() + ". Set database.url, or use --skip=database");
@@ -74,8 +76,8 @@ final class BackupWriter {
             if (wanted.contains(Store.DATABASE)
                     && !site.databases().isEmpty()
                     && !site.databases().containsKey(schema)) {
-                faults.add(
-                        "neither " + schema + ".database-url nor database.url is set, so the backup would not include " + schema);
+                faults.add("neither " + schema
+                        + ".database-url nor database.url is set, so the backup would not include " + schema);
             }
         }
         Path secret = Objects.requireNonNull(site.secrets().get(Site.GATEWAY_SECRET));
@@ -210,7 +212,9 @@ final class BackupWriter {
         done(Store.EXCHANGE, "journal of " + end.timelines().describe() + ", up to " + end.describe());
         ArchiveContents last = stored.stretches().getLast();
         if (!last.hasBeginning()) {
-            out.println("WARNING: the journal is complete only since " + Instant.EPOCH.plus(last.snapshots().getFirst().time(), ChronoUnit.MICROS) + ", because nodes delete old segments. Set exchange.archive to keep all of it");
+            out.println("WARNING: the journal is complete only since "
+                    + Instant.EPOCH.plus(last.snapshots().getFirst().time(), ChronoUnit.MICROS)
+                    + ", because nodes delete old segments. Set exchange.archive to keep all of it");
         }
     }
 

@@ -56,7 +56,9 @@ record Fork(ArchiveContents journal, JournalPoint point, int timeline, boolean i
             return new Fork(all, ArchiveReplay.end(all), timeline, true);
         }
         if (timeline <= known) {
-            throw new IOException("--timeline must be " + (known + 1) + " or more, but is " + timeline + ". To replace a node in a running exchange, skip the restore and start it with an empty" + " directory");
+            throw new IOException("--timeline must be " + (known + 1) + " or more, but is " + timeline
+                    + ". To replace a node in a running exchange, skip the restore and start it with an empty"
+                    + " directory");
         }
         return new Fork(all, point(all, request), timeline, false);
     }
@@ -75,7 +77,8 @@ record Fork(ArchiveContents journal, JournalPoint point, int timeline, boolean i
         }
         JournalPoint end = ArchiveReplay.end(all);
         if (!Journals.hasEnd(all)) {
-            throw new IOException("the journal is intact only up to " + end.describe() + ". Specify an intact copy with --archive, or accept the loss with --at=" + end.instant());
+            throw new IOException("the journal is intact only up to " + end.describe()
+                    + ". Specify an intact copy with --archive, or accept the loss with --at=" + end.instant());
         }
         return end;
     }
@@ -83,7 +86,8 @@ record Fork(ArchiveContents journal, JournalPoint point, int timeline, boolean i
     /** Fails if the replay ran out of messages, because it has then not found the requested moment. */
     private static JournalPoint unlessEnd(ArchiveContents all, JournalPoint point, String wanted) throws IOException {
         if (all.stretches().stream().anyMatch(each -> each.journal().getLast().end() == point.position())) {
-            throw new IOException("the journal does not contain " + wanted + ", because it ends or has a gap at " + point.describe() + ". Specify an earlier point in time, or a newer journal with --archive");
+            throw new IOException("the journal does not contain " + wanted + ", because it ends or has a gap at "
+                    + point.describe() + ". Specify an earlier point in time, or a newer journal with --archive");
         }
         return point;
     }

@@ -104,7 +104,9 @@ final class Journals {
                 return;
             }
             if (heads.isEmpty() || System.nanoTime() - deadline > 0) {
-                throw new IOException("the journal in " + folders(site) + " has not reached " + now + ", so it may be missing commands. Check that the exchange is running and archiving," + " and that the clocks agree. If the exchange has stopped, use --wait=0s");
+                throw new IOException("the journal in " + folders(site) + " has not reached " + now
+                        + ", so it may be missing commands. Check that the exchange is running and archiving,"
+                        + " and that the clocks agree. If the exchange has stopped, use --wait=0s");
             }
             new SleepingMillisIdleStrategy(PAUSE_MILLIS).idle();
         }

@@ -184,7 +184,8 @@ final class LossLists implements Closeable {
             accounts.forEach((account, sums) -> file.println(Csv.row(
                     Stream.of(account, sums.orders, sums.executions, sums.transfers, sums.others, balances(sums)))));
             if (file.checkError() || changes().checkError()) {
-                throw new IOException("cannot write the loss reports to " + folder + ", choose another directory with --losses");
+                throw new IOException(
+                        "cannot write the loss reports to " + folder + ", choose another directory with --losses");
             }
         }
         String row = "%9s %8s %11s %10s %7s  %s%n";

@@ -81,7 +81,9 @@ final class Losses {
                 known = Math.max(known, addReports(reports.get(), end, lists, out));
             }
             lists.finish(out);
-            out.println("What happened after " + Instant.EPOCH.plus(known, ChronoUnit.MICROS) + " CANNOT BE KNOWN from these stores. If the market kept trading after that, reconcile" + " with its members and the bank.");
+            out.println("What happened after " + Instant.EPOCH.plus(known, ChronoUnit.MICROS)
+                    + " CANNOT BE KNOWN from these stores. If the market kept trading after that, reconcile"
+                    + " with its members and the bank.");
         }
     }
 
@@ -94,7 +96,9 @@ final class Losses {
             case Timelines.Abandoned branch -> branch.fork();
             case Timelines.Later later -> Math.min(later.fork(), end.output());
             case Timelines.Foreign _ ->
-                throw new IOException("the database " + reports.address() + " belongs to " + position.timelines().describe() + ", but the journal belongs to " + end.timelines().describe());
+                throw new IOException("the database " + reports.address() + " belongs to "
+                        + position.timelines().describe() + ", but the journal belongs to "
+                        + end.timelines().describe());
         };
         if (position.output() > common) {
             long before = lists.count();
@@ -108,7 +112,9 @@ final class Losses {
             addDivisors(reports, lists);
             Map<Long, Long> baseFees = baseFeesAfter(reports, common);
             read(reports, changesAfter(common), row -> add(row, baseFees, lists));
-            out.println("LOST: " + (lists.count() - before) + " orders, cancels, executions and transfers that appear only in the reports, up to sequence " + position.output() + ".");
+            out.println("LOST: " + (lists.count() - before)
+                    + " orders, cancels, executions and transfers that appear only in the reports, up to sequence "
+                    + position.output() + ".");
         }
         return position.time();
     }

@@ -23,7 +23,8 @@ public final class PointInTimeOption {
         } catch (DateTimeException invalid) {
             own.fault(
                     "at",
-                    "must be a timestamp with a time zone, such as 2026-12-22T14:30:05.123456Z, or" + " microseconds since 1970 UTC, but is '" + text + "'");
+                    "must be a timestamp with a time zone, such as 2026-12-22T14:30:05.123456Z, or"
+                            + " microseconds since 1970 UTC, but is '" + text + "'");
             return now;
         }
     }

@@ -69,7 +69,8 @@ final class PrivateCopy {
                 return names.size();
             }
         }
-        throw new IOException("the files in " + from + " changed during each of " + MAX_PASSES + " attempts to copy them");
+        throw new IOException(
+                "the files in " + from + " changed during each of " + MAX_PASSES + " attempts to copy them");
     }
 
     /** Returns the files below a folder, without locks and those that are being written. */

@@ -61,7 +61,8 @@ final class Restore {
         List<String> faults = new ArrayList<>();
         for (Store store : stores) {
             for (String place : occupied(store)) {
-                faults.add(place + " contains data, which a restore never overwrites. Move it elsewhere, or keep it" + " with --skip=" + store);
+                faults.add(place + " contains data, which a restore never overwrites. Move it elsewhere, or keep it"
+                        + " with --skip=" + store);
             }
             if (store != Store.EXCHANGE) {
                 Map<String, String> damage = backup().damage(store);
@@ -80,7 +81,11 @@ final class Restore {
         if (backup.isPresent() && site.files().keySet().stream().noneMatch(name -> name.startsWith(Site.CONFIG))) {
             backup().names(Store.FILES).stream()
                     .filter(name -> name.startsWith(Site.CONFIG))
-                    .forEach(name -> faults.add("--config is required, because the market used a settings file that may specify" + " where its stores are. Copy " + backup().of(Store.FILES).resolve(name) + ", adapt it to this site, and pass the copy"));
+                    .forEach(name ->
+                            faults.add("--config is required, because the market used a settings file that may specify"
+                                    + " where its stores are. Copy "
+                                    + backup().of(Store.FILES).resolve(name)
+                                    + ", adapt it to this site, and pass the copy"));
         }
         return faults;
     }
@@ -92,7 +97,8 @@ final class Restore {
                     .map(folder -> "there is no archive in " + folder + ". If its volume is not mounted, mount it")
                     .or(() -> backup.flatMap(found ->
                                     found.manifest().all("archive").stream().findFirst())
-                            .map(folder -> "the market was archived to " + folder + ". If that archive survived, pass it with --exchange.archive"))
+                            .map(folder -> "the market was archived to " + folder
+                                    + ". If that archive survived, pass it with --exchange.archive"))
                     .ifPresent(why -> out.println("WARNING: the journal ends with the backup: " + why
                             + " and restore again before you start the market."));
         }
@@ -182,13 +188,16 @@ final class Restore {
         out.println("The " + fork.point().timelines().describe() + " continues from "
                 + fork.point().describe() + " on timeline " + fork.timeline() + ".");
         if (fork.isKnown() && folder.isEmpty()) {
-            out.println("This recovery point was chosen, and the losses were listed, when the first node was restored.");
+            out.println(
+                    "This recovery point was chosen, and the losses were listed, when the first node was restored.");
             return;
         }
         Path lists = folder.orElse(Path.of("logs", "lost-before-timeline-" + fork.timeline()));
         Losses.list(fork, Optional.ofNullable(servers.filledSchemas().get("reporting")), lists, out);
         if (stores.contains(Store.DATABASE)) {
-            out.println("Users, keys and the audit log are restored as of " + backup().manifest().text("users") + ". Later changes CANNOT BE KNOWN: any key revoked since then is valid again.");
+            out.println("Users, keys and the audit log are restored as of "
+                    + backup().manifest().text("users")
+                    + ". Later changes CANNOT BE KNOWN: any key revoked since then is valid again.");
         }
     }
 
@@ -315,7 +324,8 @@ final class Restore {
         if (site.layout() == SiteLayout.PLAIN && site.members() > 1) {
             return "all nodes, followed by the other groups" + (options.isEmpty() ? "" : ", with" + options);
         }
-        return "'./bourse " + (site.layout() == SiteLayout.TRADING ? "start all --trading" : "run") + options + "' with the same settings as this command";
+        return "'./bourse " + (site.layout() == SiteLayout.TRADING ? "start all --trading" : "run") + options
+                + "' with the same settings as this command";
     }
 
     private Backup backup() {

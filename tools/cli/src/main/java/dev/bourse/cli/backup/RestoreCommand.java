@@ -37,7 +37,9 @@ import picocli.CommandLine.Unmatched;
         customSynopsis = "bourse restore DIR [OPTIONS] [--KEY=VALUE...]",
         description = {
             "Restore a market from a backup and report what was lost.",
-            "Existing data is never overwritten, so the target stores must be empty. Pass the same settings" + " that you will start the market with, such as exchange.directory and database.url. The" + " restored market starts on a new timeline."
+            "Existing data is never overwritten, so the target stores must be empty. Pass the same settings"
+                    + " that you will start the market with, such as exchange.directory and database.url. The"
+                    + " restored market starts on a new timeline."
         })
 public final class RestoreCommand implements Callable<Integer> {
     @Spec
@@ -46,13 +48,15 @@ public final class RestoreCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "DIR",
-            description = "A backup, a directory of backups (the latest is used), or a journal archive to restore" + " only the journal.")
+            description = "A backup, a directory of backups (the latest is used), or a journal archive to restore"
+                    + " only the journal.")
     private Path folder = Path.of("");
 
     @Option(
             names = "--archive",
             paramLabel = "DIR",
-            description = "Archive or node directory that contains a more recent journal. Can be repeated. The" + " exchange.archive directory is always used.")
+            description = "Archive or node directory that contains a more recent journal. Can be repeated. The"
+                    + " exchange.archive directory is always used.")
     private List<Path> archives = new ArrayList<>();
 
     @Option(
@@ -64,8 +68,8 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--before",
             paramLabel = "SEQUENCE",
-            description =
-                    "Discard the change with this sequence number, the commands batched with it, and" + " everything after it.")
+            description = "Discard the change with this sequence number, the commands batched with it, and"
+                    + " everything after it.")
     private @Nullable Long before;
 
     @Option(
@@ -81,10 +85,13 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--timeline",
             paramLabel = "N",
-            description = "New timeline number (default: the next number). Use the same number on every node when" + " you restore nodes separately.")
+            description = "New timeline number (default: the next number). Use the same number on every node when"
+                    + " you restore nodes separately.")
     private @Nullable Integer timeline;
 
-    @Option(names = "--trading", description = "Restore for 'start all --trading' (default: same layout as the backup).")
+    @Option(
+            names = "--trading",
+            description = "Restore for 'start all --trading' (default: same layout as the backup).")
     private @Nullable Boolean trading;
 
     @Option(
@@ -155,7 +162,9 @@ public final class RestoreCommand implements Callable<Integer> {
         stores.removeIf(store ->
                 !available.test(store) || skipped.contains(store) || !(only.isEmpty() || only.contains(store)));
         List<String> faults = new ArrayList<>();
-        only.stream().filter(available.negate()).forEach(store -> faults.add("--only: " + folder + " does not include " + store));
+        only.stream()
+                .filter(available.negate())
+                .forEach(store -> faults.add("--only: " + folder + " does not include " + store));
         if (losses != null && !available.test(Store.EXCHANGE)) {
             faults.add("--losses is not allowed, because " + folder + " has no journal");
         }
@@ -182,7 +191,9 @@ public final class RestoreCommand implements Callable<Integer> {
         Site site = Site.of(layout, given);
         boolean restoresNodes = stores(backup).contains(Store.EXCHANGE);
         if (restoresNodes && site.nodes().size() < site.members() && timeline == null && !dryRun) {
-            throw new StartFailure("--timeline is required, because this restores one of " + site.members() + " nodes and all must use the same timeline. --dry-run shows the next number. For a" + " single node, set --exchange.members=1");
+            throw new StartFailure("--timeline is required, because this restores one of " + site.members()
+                    + " nodes and all must use the same timeline. --dry-run shows the next number. For a"
+                    + " single node, set --exchange.members=1");
         }
         return site;
     }

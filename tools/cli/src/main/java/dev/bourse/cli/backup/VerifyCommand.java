@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = 1,
         description = {
             "Check that a backup can be restored, and report any corruption.",
-            "Reads every file, replays the whole journal, and checks that the stores are consistent with" + " each other. No servers or settings are required. The exit code is 2 if verification fails."
+            "Reads every file, replays the whole journal, and checks that the stores are consistent with"
+                    + " each other. No servers or settings are required. The exit code is 2 if verification fails."
         })
 public final class VerifyCommand implements Callable<Integer> {
     private final Set<String> faults = new LinkedHashSet<>();
@@ -82,7 +83,8 @@ public final class VerifyCommand implements Callable<Integer> {
         if (damage.isEmpty()) {
             faults.addAll(backup.mismatches());
         } else if (!backup.noteDamaged(damage.keySet())) {
-            out().println("WARNING: the next backup in this directory would share the damaged files, so use a new" + " directory");
+            out().println("WARNING: the next backup in this directory would share the damaged files, so use a new"
+                    + " directory");
         }
     }
 
@@ -121,7 +123,8 @@ public final class VerifyCommand implements Callable<Integer> {
                             + stretch.last().describe());
         }
         if (!intact.replayable().equals(intact)) {
-            out().println("WARNING: the journal begins before version " + DataVersion.OLDEST + ". Only release " + DataVersion.OLDEST_RELEASE + " can replay or restore that part");
+            out().println("WARNING: the journal begins before version " + DataVersion.OLDEST + ". Only release "
+                    + DataVersion.OLDEST_RELEASE + " can replay or restore that part");
         }
         if (!Journals.hasEnd(intact)) {
             faults.add("the journal of " + archive + " cannot be replayed to its end");

@@ -1,7 +1,7 @@
 /**
- * The commands {@code backup}, {@code verify} and {@code restore}. The stores of a running market flow into a folder
- * with a manifest, and from there into empty stores on a new timeline. Each store's own module knows its format, and
- * this package knows their order and whether they belong together.
+ * The {@code backup}, {@code verify} and {@code restore} commands. They copy a running market's stores to a directory
+ * with a manifest, and restore them on a new timeline. Each store's module handles its format, while this package
+ * handles ordering and consistency between stores.
  */
 @NullMarked
 package dev.bourse.cli.backup;

@@ -178,8 +178,8 @@ public final class GroupProcess {
     }
 
     private String describeStart() {
-        return (isAlive() ? "has not started" : "exited with code " + process.exitValue())
-                + ", its log ends with:\n" + String.join("\n", lastLines());
+        return (isAlive() ? "has not started" : "exited with code " + process.exitValue()) + ", its log ends with:\n"
+                + String.join("\n", lastLines());
     }
 
     /**
@@ -188,7 +188,8 @@ public final class GroupProcess {
      * @throws IllegalStateException if the process does not answer
      */
     public double metric(String beginning) {
-        return metric(beginning, LONG_TIMEOUT).orElseThrow(() -> new IllegalStateException(name + " is not responding"));
+        return metric(beginning, LONG_TIMEOUT)
+                .orElseThrow(() -> new IllegalStateException(name + " is not responding"));
     }
 
     /** The sum of the metrics of a process that may be dead or frozen. Empty if it does not answer in time. */

@@ -1,6 +1,6 @@
 /**
- * Starts groups as processes on this machine, for the supervisor, the failure suite, benchmarks and tests. Names and
- * settings flow in. Running processes, with their addresses, health and metrics, flow out.
+ * Starts verticle groups as local processes for the supervisor, failure suite, benchmarks and tests. Takes group names
+ * and settings, and exposes each process's addresses, health and metrics.
  */
 @NullMarked
 package dev.bourse.cli.cluster;

@@ -59,7 +59,9 @@ import picocli.CommandLine.Spec;
         modelTransformer = CommandSettings.class,
         description = {
             "View and change the shared configuration at runtime.",
-            "Connects to the Redis server that './bourse run' keeps in data/redis. Pass --redis.folder=DIR" + " after the subcommand for a different directory, or set BOURSE_REDIS_URL for a different" + " server."
+            "Connects to the Redis server that './bourse run' keeps in data/redis. Pass --redis.folder=DIR"
+                    + " after the subcommand for a different directory, or set BOURSE_REDIS_URL for a different"
+                    + " server."
         })
 public final class ConfigCommand implements Runnable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -95,7 +97,10 @@ public final class ConfigCommand implements Runnable {
 
     @Command(name = "get", description = "Show the configuration version and values.")
     void get(
-            @Parameters(paramLabel = "KEY", arity = "0..*", description = "Settings to show (default: all that are set).")
+            @Parameters(
+                            paramLabel = "KEY",
+                            arity = "0..*",
+                            description = "Settings to show (default: all that are set).")
                     @Nullable
                     List<String> keys) {
         Configuration current = call(ConfigurationService::read);
@@ -119,7 +124,10 @@ public final class ConfigCommand implements Runnable {
 
     @Command(name = "set", description = "Set values atomically. If any value is invalid, nothing changes.")
     void set(
-            @Parameters(paramLabel = "KEY=VALUE", arity = "1..*", description = "Values to set, such as participants.rate=200.")
+            @Parameters(
+                            paramLabel = "KEY=VALUE",
+                            arity = "1..*",
+                            description = "Values to set, such as participants.rate=200.")
                     List<String> pairs,
             @Mixin Expected expected) {
         Map<String, Optional<String>> changes = new TreeMap<>();
@@ -138,7 +146,10 @@ public final class ConfigCommand implements Runnable {
 
     @Command(name = "unset", description = "Reset settings to their defaults.")
     void unset(
-            @Parameters(paramLabel = "KEY", arity = "1..*", description = "Settings to reset, such as participants.rate.")
+            @Parameters(
+                            paramLabel = "KEY",
+                            arity = "1..*",
+                            description = "Settings to reset, such as participants.rate.")
                     List<String> keys,
             @Mixin Expected expected) {
         Map<String, Optional<String>> changes = new TreeMap<>();
@@ -148,7 +159,11 @@ public final class ConfigCommand implements Runnable {
 
     @Command(name = "history", description = "Show recent changes with their time and author.")
     void history(
-            @Option(names = "--count", paramLabel = "N", defaultValue = "20", description = "Number of changes to show (default: 20).")
+            @Option(
+                            names = "--count",
+                            paramLabel = "N",
+                            defaultValue = "20",
+                            description = "Number of changes to show (default: 20).")
                     int count) {
         if (count < 1 || count > MAX_CHANGES) {
             throw new StartFailure("--count must be from 1 to " + MAX_CHANGES + ", but is " + count);

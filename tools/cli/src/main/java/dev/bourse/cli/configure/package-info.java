@@ -1,6 +1,6 @@
 /**
- * {@code ./bourse config}: shows and changes the configuration that all processes share. The words of the command flow
- * in. A stored change flows out, or one line for each fault.
+ * The {@code config} command, which shows and changes the shared configuration. It saves a valid change, or prints one
+ * line per validation error.
  */
 @NullMarked
 package dev.bourse.cli.configure;

@@ -28,8 +28,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "import",
         description = {
-            "Import trade, quote or bar files into the ticks, quotes, splits and bars tables. The data also" + " seeds the previous close, indicators and usual volume for an external feed.",
-            "Imported rows replace earlier imports for the same symbol and time. You can import while" + " Bourse is running. The exit code is 3 if rows were dropped."
+            "Import trade, quote or bar files into the ticks, quotes, splits and bars tables. The data also"
+                    + " seeds the previous close, indicators and usual volume for an external feed.",
+            "Imported rows replace earlier imports for the same symbol and time. You can import while"
+                    + " Bourse is running. The exit code is 3 if rows were dropped."
         })
 final class HistoryImportCommand implements Callable<Integer> {
     private static final int NANOS_PER_MICRO = 1_000;
@@ -87,7 +89,9 @@ final class HistoryImportCommand implements Callable<Integer> {
         }
         if (result.leftOut() > 0) {
             out.printf(
-                    Locale.ROOT, "skipped   %,d rows, because the history already contains ticks for those times%n", result.leftOut());
+                    Locale.ROOT,
+                    "skipped   %,d rows, because the history already contains ticks for those times%n",
+                    result.leftOut());
         }
         if (result.leftOut() > 0 && result.ticks() == 0 && calendar.equals(TradingCalendar.CONTINUOUS)) {
             out.println(

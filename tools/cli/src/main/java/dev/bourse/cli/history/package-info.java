@@ -1,4 +1,4 @@
-/** The commands that change the history. Files of market data flow in, and rows that SQL can query flow out. */
+/** The {@code history} command, which imports market data files into tables that can be queried with SQL. */
 @NullMarked
 package dev.bourse.cli.history;
 

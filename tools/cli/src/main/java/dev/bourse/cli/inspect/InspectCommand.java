@@ -44,7 +44,8 @@ import picocli.CommandLine.Unmatched;
         customSynopsis = "bourse inspect --at=TIME [--archive=DIR] [OPTIONS] [--KEY=VALUE...]",
         description = {
             "Inspect the exchange at a point in time, or follow its archive.",
-            "Starts a separate read-only process with a web UI on port 8180. Accepts --web.port and other" + " settings of 'run'."
+            "Starts a separate read-only process with a web UI on port 8180. Accepts --web.port and other"
+                    + " settings of 'run'."
         })
 public final class InspectCommand implements Callable<Integer>, RunsGroups {
     /**
@@ -61,13 +62,15 @@ public final class InspectCommand implements Callable<Integer>, RunsGroups {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Timestamp with a time zone, such as 2026-12-22T14:30:05.123456Z, or microseconds since 1970.")
+            description =
+                    "Timestamp with a time zone, such as 2026-12-22T14:30:05.123456Z, or microseconds since 1970.")
     private @Nullable String at;
 
     @Option(
             names = "--sequence",
             paramLabel = "N",
-            description = "Instead of --at, stop just after this sequence number, as reported in trades and order books.")
+            description =
+                    "Instead of --at, stop just after this sequence number, as reported in trades and order books.")
     private @Nullable Long sequence;
 
     @Option(

@@ -1,6 +1,6 @@
 /**
- * Shows the exchange of an archive as it was at a moment, for {@code ./bourse inspect --at}. The archived journal flows
- * in. Order books, trades, accounts and the analysis of that moment flow out, on loopback only.
+ * The {@code inspect} command, which replays an archived journal to a point in time. Serves the resulting order books,
+ * trades, accounts and signals on loopback only.
  */
 @NullMarked
 package dev.bourse.cli.inspect;

@@ -77,7 +77,8 @@ final class ReportClient {
             status = connection.getResponseCode();
         } catch (IOException unreachable) {
             throw new IOException(
-                    "no response from " + address + " (" + unreachable.getMessage() + "); use --url=URL for a different address",
+                    "no response from " + address + " (" + unreachable.getMessage()
+                            + "); use --url=URL for a different address",
                     unreachable);
         }
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {

@@ -34,7 +34,9 @@ import picocli.CommandLine.Spec;
             "  compliance      trading activity flagged for review",
             "  reconciliation  differences between exchange, ledger and reports",
             "",
-            "The password is read from BOURSE_PASSWORD or, for the first operator, from .bourse/gateway." + " The 2FA code is read from BOURSE_CODE. You are prompted for anything that is missing. To skip" + " the login, set BOURSE_TOKEN to an access token."
+            "The password is read from BOURSE_PASSWORD or, for the first operator, from .bourse/gateway."
+                    + " The 2FA code is read from BOURSE_CODE. You are prompted for anything that is missing. To skip"
+                    + " the login, set BOURSE_TOKEN to an access token."
         })
 public final class ReportCommand implements Callable<Integer> {
     private final Map<String, String> environment;

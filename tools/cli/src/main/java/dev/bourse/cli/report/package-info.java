@@ -1,4 +1,4 @@
-/** {@code ./bourse report}: gets reports by REST. Options flow in, and comma-separated values or JSON flow out. */
+/** The {@code report} command, which fetches a report from the REST API and prints it as CSV or JSON. */
 @NullMarked
 package dev.bourse.cli.report;
 

@@ -33,7 +33,8 @@ public final class CrowdOptions {
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "YAML file that defines the instruments, simulated traders and events (default: the 100" + " stocks of bourse run).")
+            description = "YAML file that defines the instruments, simulated traders and events (default: the 100"
+                    + " stocks of bourse run).")
     private @Nullable Path file;
 
     @Option(names = "--days", paramLabel = "DAYS", description = "Number of trading days to simulate (default: 1).")

@@ -1,4 +1,4 @@
-/** The command {@code simulate}: runs a market in virtual time, and writes its trades, its news and a report. */
+/** The {@code simulate} command, which runs a market in virtual time and writes its trades, news and a report. */
 @NullMarked
 package dev.bourse.cli.simulate;
 

@@ -45,7 +45,9 @@ public record LastStart(SiteLayout layout, Map<String, String> values, Set<Strin
             PrivateFiles.replace(FILE, CheckedText.of(KIND, lines));
         } catch (IOException unwritable) {
             LoggerFactory.getLogger(LastStart.class)
-                    .info("./bourse backup will need this process's settings passed explicitly: {}", unwritable.toString());
+                    .info(
+                            "./bourse backup will need this process's settings passed explicitly: {}",
+                            unwritable.toString());
         }
     }
 
@@ -71,7 +73,8 @@ public record LastStart(SiteLayout layout, Map<String, String> values, Set<Strin
         last.values.forEach(settings::provide);
         StartFailure.unlessEmpty(last.secrets.stream()
                 .filter(key -> settings.secret(key).isEmpty())
-                .map(key -> key + " is not set, but the market was started with it. Set " + SettingSources.variable(key) + ", because " + FILE + " does not store passwords")
+                .map(key -> key + " is not set, but the market was started with it. Set " + SettingSources.variable(key)
+                        + ", because " + FILE + " does not store passwords")
                 .toList());
         return Site.of(last.layout, settings);
     }

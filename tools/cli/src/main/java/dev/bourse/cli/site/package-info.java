@@ -1,6 +1,6 @@
 /**
- * Where the stores of a market are. The commands that start Bourse note it, and those that back it up and restore it
- * read it from that note and from the same settings.
+ * Locates a market's stores. The start commands record the locations, and backup and restore resolve them from that
+ * record and the settings.
  */
 @NullMarked
 package dev.bourse.cli.site;

@@ -36,8 +36,11 @@ import picocli.CommandLine.Unmatched;
         },
         description = {
             "Run an exchange, simulated traders and the signal pipeline in one process.",
-            "Use --market FILE to run a real market, with the assets, instruments, fees and calendar in" + " that file and no simulation.",
-            "Use --data.feed=coinbase:BTC-USD to analyse live data from coinbase, binance or kraken." + " Separate multiple symbols with +. The exit code is 1 if startup fails, and 3 after a fatal" + " exchange error."
+            "Use --market FILE to run a real market, with the assets, instruments, fees and calendar in"
+                    + " that file and no simulation.",
+            "Use --data.feed=coinbase:BTC-USD to analyse live data from coinbase, binance or kraken."
+                    + " Separate multiple symbols with +. The exit code is 1 if startup fails, and 3 after a fatal"
+                    + " exchange error."
         })
 public final class RunCommand implements Callable<Integer>, RunsGroups {
     private static final BigDecimal MAX_SPEED = BigDecimal.valueOf(1_000);
@@ -52,10 +55,16 @@ public final class RunCommand implements Callable<Integer>, RunsGroups {
             description = "Replay an order book recording into the exchange instead of running simulated traders.")
     private List<Path> replay = new ArrayList<>();
 
-    @Option(names = "--scenario", paramLabel = "FILE", description = "Scenario file that defines the stocks, simulated traders and events.")
+    @Option(
+            names = "--scenario",
+            paramLabel = "FILE",
+            description = "Scenario file that defines the stocks, simulated traders and events.")
     private @Nullable Path scenario;
 
-    @Option(names = "--seed", paramLabel = "NUMBER", description = "Random seed for the simulated traders (default: 0, which picks a secret seed).")
+    @Option(
+            names = "--seed",
+            paramLabel = "NUMBER",
+            description = "Random seed for the simulated traders (default: 0, which picks a secret seed).")
     private @Nullable Long seed;
 
     @Option(names = "--symbols", paramLabel = "LIST", description = "Trade only these instruments, such as A,B.")

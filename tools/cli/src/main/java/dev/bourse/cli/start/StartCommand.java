@@ -48,7 +48,8 @@ public final class StartCommand implements Callable<Integer>, RunsGroups {
     @Override
     public Integer call() {
         if (group == null) {
-            throw new StartFailure("start requires a group: all, demo, " + Stream.of(GroupName.values()).map(String::valueOf).collect(Collectors.joining(", ")));
+            throw new StartFailure("start requires a group: all, demo, "
+                    + Stream.of(GroupName.values()).map(String::valueOf).collect(Collectors.joining(", ")));
         }
         if (node != null) {
             addSettingsOfNode(node);
@@ -61,7 +62,8 @@ public final class StartCommand implements Callable<Integer>, RunsGroups {
             throw new StartFailure("--node is not allowed for " + group + ", only the exchange has nodes");
         }
         if (number < 0 || number >= NODES) {
-            throw new StartFailure("'" + number + "' is not a node, expected 0, 1 or 2 (or use --exchange.node and --exchange.members)");
+            throw new StartFailure("'" + number
+                    + "' is not a node, expected 0, 1 or 2 (or use --exchange.node and --exchange.members)");
         }
         settings.addAll(List.of("--exchange.node=" + number, "--exchange.members=" + NODES));
         if (settings.stream().noneMatch(setting -> setting.startsWith("--management.port"))) {

@@ -1,6 +1,6 @@
 /**
- * The commands {@code run} and {@code start}. Settings flow in. A process with all groups, with one group, or with a
- * supervised cluster flows out.
+ * The {@code run} and {@code start} commands. Depending on the arguments, they start all verticle groups in one
+ * process, a single group, or a supervised cluster.
  */
 @NullMarked
 package dev.bourse.cli.start;

@@ -55,7 +55,9 @@ public final class StatusCommand implements Runnable {
         JsonObject cluster = ports.stream()
                 .flatMap(port -> clusterAt(host, port).stream())
                 .findFirst()
-                .orElseThrow(() -> new StartFailure("no Bourse process is responding at " + host + ", port " + ports.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ". Start one, or set its management port with --port=PORT"));
+                .orElseThrow(() -> new StartFailure("no Bourse process is responding at " + host + ", port "
+                        + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                        + ". Start one, or set its management port with --port=PORT"));
         (json ? List.of(cluster.encodePrettily()) : StatusTables.of(cluster, partitions))
                 .forEach(Objects.requireNonNull(spec).commandLine().getOut()::println);
     }

@@ -40,7 +40,8 @@ final class StatusTables {
                 List.of("GROUP", "OWNED", "LAG", "WORST", "LAST FAILOVER"),
                 GROUPS.stream().map(group -> group(group, partitions, cluster)).toList()));
         lines.add("");
-        lines.add("tick log: " + sum(partitions, log -> log.getLong("entries")) + " batches, " + sum(partitions, log -> log.getLong("bytes")) + " bytes");
+        lines.add("tick log: " + sum(partitions, log -> log.getLong("entries")) + " batches, "
+                + sum(partitions, log -> log.getLong("bytes")) + " bytes");
         if (withPartitions) {
             lines.add("");
             lines.addAll(table(

@@ -1,4 +1,4 @@
-/** Prints the state of a cluster as tables. The response of one process flows in, and lines of text flow out. */
+/** The {@code status} command, which fetches the cluster status from one process and prints it as tables. */
 @NullMarked
 package dev.bourse.cli.status;
 

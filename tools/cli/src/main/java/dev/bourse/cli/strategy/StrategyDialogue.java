@@ -142,7 +142,9 @@ public final class StrategyDialogue implements BacktestTrader {
         }
         bars.add(symbol, start, prices);
         if (end > bars.end()) {
-            throw new IllegalArgumentException("bars: '" + request.bars().orElseThrow() + "' is not allowed, because that size cannot be built from the " + symbol + " bars in the file. Leave it empty to use the file's bars");
+            throw new IllegalArgumentException("bars: '" + request.bars().orElseThrow()
+                    + "' is not allowed, because that size cannot be built from the " + symbol
+                    + " bars in the file. Leave it empty to use the file's bars");
         }
     }
 
@@ -200,7 +202,8 @@ public final class StrategyDialogue implements BacktestTrader {
     private void tell(long now) {
         turnsAtOnce = now == told ? turnsAtOnce + 1 : 0;
         if (turnsAtOnce == MAX_TURNS_AT_ONCE) {
-            throw new IllegalArgumentException("the strategy reacted to its own orders " + MAX_TURNS_AT_ONCE + " times without time advancing. Check on_order and on_fill for a loop, or set --latency");
+            throw new IllegalArgumentException("the strategy reacted to its own orders " + MAX_TURNS_AT_ONCE
+                    + " times without time advancing. Check on_order and on_fill for a loop, or set --latency");
         }
         told = now;
         wake = now < wake ? wake : Long.MAX_VALUE;

@@ -76,8 +76,8 @@ final class StrategyOrders {
     /** The sentence about the orders and changes that the broker never got, if there were any. */
     Optional<String> warning() {
         String hint = firstUnreadable.contains("quantity") ? ". --size-decimals allows fractions of a share." : ".";
-        return Optional.of(
-                        "Orders and amendments with an invalid field: " + unreadable + " (" + firstUnreadable + ")" + hint)
+        return Optional.of("Orders and amendments with an invalid field: " + unreadable + " (" + firstUnreadable + ")"
+                        + hint)
                 .filter(text -> unreadable > 0);
     }
 

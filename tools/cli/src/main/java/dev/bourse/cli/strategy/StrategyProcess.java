@@ -91,7 +91,8 @@ public final class StrategyProcess {
                 endsWithin(END_MILLIS);
                 throw new IOException(
                         hung
-                                ? file + " did not respond within " + limit.toSeconds() + " s (--timeout). The traceback above shows where it was stuck"
+                                ? file + " did not respond within " + limit.toSeconds()
+                                        + " s (--timeout). The traceback above shows where it was stuck"
                                 : file + " exited before the backtest finished. See its output above",
                         broken);
             } finally {

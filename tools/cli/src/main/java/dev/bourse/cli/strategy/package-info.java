@@ -1,6 +1,6 @@
 /**
- * Strategies in Python. A strategy runs in a process of its own, and takes turns with its market on a socket. The lines
- * are described in {@code docs/reference/protocol/strategy.md}.
+ * Runs Python strategies. A strategy runs in a separate process, in lockstep with its market over a socket. See
+ * {@code docs/reference/protocol/strategy.md} for the protocol.
  */
 @NullMarked
 package dev.bourse.cli.strategy;

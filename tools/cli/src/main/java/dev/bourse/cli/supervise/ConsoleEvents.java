@@ -25,7 +25,8 @@ final class ConsoleEvents {
     }
 
     void starting(ClusterPlan plan) {
-        print("starting " + plan.members().size() + " processes, logging to " + logs.toAbsolutePath().resolve("NAME.log"));
+        print("starting " + plan.members().size() + " processes, logging to "
+                + logs.toAbsolutePath().resolve("NAME.log"));
     }
 
     void up(GroupProcess process, long millis) {
@@ -53,7 +54,9 @@ final class ConsoleEvents {
     }
 
     void failed(String name, int code, int deaths, String lastLine) {
-        print("stopping the cluster: " + name + " exited " + reason(code) + (deaths > 1 ? ", recent failures: " + deaths : " during startup") + ". Last output: " + lastLine + ". Log: " + logs.toAbsolutePath().resolve(name + ".log"));
+        print("stopping the cluster: " + name + " exited " + reason(code)
+                + (deaths > 1 ? ", recent failures: " + deaths : " during startup") + ". Last output: " + lastLine
+                + ". Log: " + logs.toAbsolutePath().resolve(name + ".log"));
     }
 
     void cannotStart(String name, String why) {

@@ -22,10 +22,12 @@ final class PortCheck {
         List<String> taken = new ArrayList<>();
         for (ClusterPlan.Member member : plan.members()) {
             if (isTaken(managementHost, member.managementPort())) {
-                taken.add("port " + member.managementPort() + " on " + managementHost + " (management port of " + member.name() + ") is in use" + byProcess(managementHost, member.managementPort()));
+                taken.add("port " + member.managementPort() + " on " + managementHost + " (management port of "
+                        + member.name() + ") is in use" + byProcess(managementHost, member.managementPort()));
             }
             if (isTaken(webHost, member.webPort())) {
-                taken.add("port " + member.webPort() + " on " + webHost + " (web UI of " + member.name() + ") is in use. Stop the process on this port, or choose other ports with --web.port=FIRST");
+                taken.add("port " + member.webPort() + " on " + webHost + " (web UI of " + member.name()
+                        + ") is in use. Stop the process on this port, or choose other ports with --web.port=FIRST");
             }
         }
         StartFailure.unlessEmpty(taken);
@@ -46,7 +48,9 @@ final class PortCheck {
         String alternative = ", or choose other ports with --management.port=FIRST";
         return StatusCommand.clusterAt(host, port)
                 .map(cluster -> cluster.getJsonObject("self"))
-                .map(process -> " by " + process.getString("name") + " of Bourse " + process.getString("version") + ", process " + process.getValue("process") + ", which is still running. Stop it with 'kill " + process.getValue("process") + "'" + alternative)
+                .map(process -> " by " + process.getString("name") + " of Bourse " + process.getString("version")
+                        + ", process " + process.getValue("process") + ", which is still running. Stop it with 'kill "
+                        + process.getValue("process") + "'" + alternative)
                 .orElse(". Stop the process on this port" + alternative);
     }
 }

@@ -48,7 +48,11 @@ import picocli.CommandLine.Unmatched;
         exitCodeOnInvalidInput = 1,
         description = {
             "Run a local signal pipeline cluster, and restart any process that crashes.",
-            "All other options are treated as settings. Group-specific settings are passed only to that" + " group's processes, and the rest to every process. management.port and web.port apply to the" + " first process, and the others use higher ports. cluster.minimum defaults to a majority of the" + " processes. Unless redis.url is set, an embedded Redis server is started in redis.folder. The" + " exit code is 1 if the cluster cannot start, and 2 if a process fails too often."
+            "All other options are treated as settings. Group-specific settings are passed only to that"
+                    + " group's processes, and the rest to every process. management.port and web.port apply to the"
+                    + " first process, and the others use higher ports. cluster.minimum defaults to a majority of the"
+                    + " processes. Unless redis.url is set, an embedded Redis server is started in redis.folder. The"
+                    + " exit code is 1 if the cluster cannot start, and 2 if a process fails too often."
         })
 public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
     private static final int MAX_PROCESSES = 32;
@@ -81,7 +85,10 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
     @Option(names = "--state", paramLabel = "N", description = "Number of state processes (default: 2).")
     private int state = 2;
 
-    @Option(names = "--classification", paramLabel = "N", description = "Number of classification processes (default: 2).")
+    @Option(
+            names = "--classification",
+            paramLabel = "N",
+            description = "Number of classification processes (default: 2).")
     private int classification = 2;
 
     @Option(names = "--web", paramLabel = "N", description = "Number of web processes (default: 2).")
@@ -92,8 +99,8 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
 
     @Option(
             names = "--trading",
-            description =
-                    "Add a three-node exchange, its services, PostgreSQL and simulated traders. With" + " --market FILE, add a real market instead.")
+            description = "Add a three-node exchange, its services, PostgreSQL and simulated traders. With"
+                    + " --market FILE, add a real market instead.")
     boolean trading;
 
     @Option(names = "--logs", paramLabel = "DIR", description = "Log directory (default: logs/cluster).")
@@ -136,8 +143,8 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         String second =
                 command.root().commandLine().getParseResult().originalArgs().get(1);
         if (!second.equals(command.name())) {
-            throw new StartFailure(
-                    "'" + SecretMask.text(second) + "' is not allowed before " + command.name() + ", move it after the subcommand");
+            throw new StartFailure("'" + SecretMask.text(second) + "' is not allowed before " + command.name()
+                    + ", move it after the subcommand");
         }
         SettingSources sources = SettingSources.read(arguments, System.getenv());
         Settings settings = Settings.of(sources);

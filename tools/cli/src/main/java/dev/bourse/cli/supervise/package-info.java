@@ -1,6 +1,6 @@
 /**
- * Runs a cluster on one machine. A plan of processes flows in. The supervisor starts, monitors and restarts the
- * processes, and prints events as lines of text.
+ * Runs a cluster on one machine. The supervisor starts, monitors and restarts the planned processes, and prints a line
+ * for each event.
  */
 @NullMarked
 package dev.bourse.cli.supervise;

@@ -218,15 +218,15 @@ class AnalyseCommandTest {
             delimiter = '|',
             value = {
                 "--engines oracle|an engine must be one of crossover,",
-                "--tables bars --engines range|--engines: 'range' is not allowed without signals",
+                "--tables bars --engines range|--engines: 'range' requires the signals table",
                 "--calendar mars|us-futures or a readable file, but is 'mars'",
                 "--price-decimals 30|--price-decimals: must be",
-                "--zone Mars|--zone: must be a zone such as",
+                "--zone Mars|--zone: must be a time zone such as",
                 "--columns cost=3|with the roles [time, date, symbol,",
                 "--columns price=px|there is no column 'px' for price. The columns are timestamp, symbol, price, size",
                 "--partitions 0|partitions must be from 1 to 4096, but is '0'",
                 "--set state.lookbacks=50|needs the lookback 20, and the states have [50], add it to state.lookbacks",
-                "--set state.lateness=5|state.lateness: must be a time"
+                "--set state.lateness=5|state.lateness: must be a duration"
             })
     void anInvalidOptionIsReportedWithTheAllowedValues(String option, String message) throws IOException {
         Path file = Files.writeString(directory.resolve("ticks.csv"), CSV);

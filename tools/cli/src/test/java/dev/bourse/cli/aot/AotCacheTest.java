@@ -35,6 +35,6 @@ class AotCacheTest {
         assertThat(AotCache.skipReason(Settings.of(Map.of()), 3 * GIGABYTE, true))
                 .hasValue("a test or another program started this process");
         assertThat(AotCache.skipReason(Settings.of(Map.of()), GIGABYTE, false))
-                .hasValue("it needs 2500 MB of memory besides the heap, but there are 1024 MB");
+                .hasValue("it needs 2500 MB of memory in addition to the heap, but only 1024 MB are available");
     }
 }

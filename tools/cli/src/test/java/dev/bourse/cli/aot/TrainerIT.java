@@ -78,7 +78,7 @@ class TrainerIT {
     @Test
     void itReplacesACacheOnlyIfTheJvmRejectsIt() throws IOException {
         train("1", "a.jar");
-        assertThat(train("1", "a.jar")).endsWith("does not fit this JVM's options");
+        assertThat(train("1", "a.jar")).endsWith("is incompatible with this JVM's options");
 
         Files.delete(cache("1"));
         Files.writeString(cache("1"), "rejected");

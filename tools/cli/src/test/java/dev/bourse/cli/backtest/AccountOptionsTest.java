@@ -33,7 +33,7 @@ class AccountOptionsTest {
         A          | --from 2025-02-01 --to 2025-01-01                          | --to must be a time after --from
         A          | --from yesterday                                           | --from must be a date or time
         A          | --quantity 10000 --cash 1210                               | Net profit 180.00
-        A          | --quantity 10000 --cash 1210                               | the equity was not enough: 1
+        A          | --quantity 10000 --cash 1210                               | insufficient equity: 1
         A          | --cash 1210 --leverage 2                                   | Net profit 360.00
         A          | --leverage 0                                               | --leverage must be
         A B        | --quantity 10 --benchmark B                                | Net profit 180.00
@@ -44,7 +44,7 @@ class AccountOptionsTest {
         FDAXH5     | --quantity 1                                               | FDAXH5 looks like a derivative
         FDAX.c.0   | --quantity 1                                               | FDAX.c.0 looks like a derivative
         BRKM5      | --quantity 1 --multiplier 1                                | Net profit 18.00
-        X-PERP     | --quantity 1 --multiplier 1                                | funding is modelled: X-PERP
+        X-PERP     | --quantity 1 --multiplier 1                                | are not modelled: X-PERP
         A250131C00100000 A | --quantity 1                                       | A250131C00100000 on 2025-01-31 at 30
         A250131P00100000 A | --quantity 1                                       | Net profit -12,082.00
         A250131P00100000   | --quantity 1                                       | Net profit 900.00
@@ -75,12 +75,12 @@ class AccountOptionsTest {
                 "2025-02-13,A,70,70,70,70,0",
                 "2025-04-01,A,70,70,70,70,5"));
         String[] named = {
-            "Rows with zeros or nothing in place of prices, which were left out: 2.",
-            "Rows that repeat another one, and count once: 1.",
+            "Rows skipped because their prices are zero or empty: 2.",
+            "Duplicate rows, counted once: 1.",
             "such as a close above the high: 1.",
             "1 (A on 2025-02-13 from 139 to 70).",
             "Gaps of more than 14 days: 1 (A from 2025-02-13 to 2025-04-01).",
-            "nothing is filled: 1 (A first on 2025-02-13)."
+            "volume of 0, which produce no fills: 1 (A first on 2025-02-13)."
         };
 
         assertThat(run(rows, "--quantity 1")).contains(named);
@@ -112,7 +112,7 @@ class AccountOptionsTest {
                 .contains(
                         "warning The column Adj Close is not used",
                         "warning The column multiplier is not used",
-                        "by twice the lowest: 1 (A down to -1)");
+                        "of the lowest price: 1 (A down to -1)");
     }
 
     @Test
@@ -140,7 +140,7 @@ class AccountOptionsTest {
                 "2025-03-03 10:00:02,99,0,5,5");
 
         assertThat(run(rows, "--symbol A"))
-                .contains("a price of 0, which fill nothing: 1", "above the ask, which fill nothing: 1");
+                .contains("a price of 0, which produce no fills: 1", "(bid above ask), which produce no fills: 1");
     }
 
     @ParameterizedTest

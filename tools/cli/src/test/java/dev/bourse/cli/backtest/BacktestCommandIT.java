@@ -198,11 +198,11 @@ class BacktestCommandIT {
 
     @ParameterizedTest
     @CsvSource({
-        "--out @/out --quantity 1e30, a number does not fit",
+        "--out @/out --quantity 1e30, numeric overflow",
         "--out @/out --quantity 0.5, without an order: 2",
-        "--out @/out --strategy @, a file in Python",
+        "--out @/out --strategy @, a Python file",
         "--out @/out --fee-bps 0.001, fee-bps must be a multiple of 0.01",
-        "--out @/ticks.csv, must be a folder"
+        "--out @/ticks.csv, must be a directory"
     })
     void anOptionThatCannotWorkIsExplained(String options, String explanation) throws IOException {
         StringWriter text = new StringWriter();

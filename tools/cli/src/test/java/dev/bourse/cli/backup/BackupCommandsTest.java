@@ -40,7 +40,7 @@ class BackupCommandsTest {
     @Test
     void aBackupIsPrivateAndARestoreBringsItBack() throws IOException {
         assertThat(backUp()).isZero();
-        assertThat(said).contains("WARNING: the backup has no redis");
+        assertThat(said).contains("WARNING: the backup does not include redis");
         try (Stream<Path> files = Files.walk(backups)) {
             assertThat(files)
                     .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -86,7 +86,7 @@ class BackupCommandsTest {
         backUp(config);
 
         assertThat(run(new RestoreCommand(), "new", "--skip=files")).isOne();
-        assertThat(said).contains("--config is needed", "files/config/bourse.properties");
+        assertThat(said).contains("--config is required", "files/config/bourse.properties");
         assertThat(folder.resolve("new")).doesNotExist();
         assertThat(run(new RestoreCommand(), "new", "--skip=files", config)).isZero();
     }
@@ -125,7 +125,7 @@ class BackupCommandsTest {
 
         assertThat(Backup.entries(backups)).anyMatch(Backup::isIncomplete);
         assertThat(verify()).isEqualTo(2);
-        assertThat(said).contains("has no complete backup");
+        assertThat(said).contains("contains no complete backup");
         assertThat(backUp()).isZero();
         assertThat(Backup.entries(backups)).noneMatch(Backup::isIncomplete);
     }

@@ -53,7 +53,7 @@ class ConfigCommandIT {
                             "  participants.rate: (default) -> 200",
                             "  log.level: debug -> (default)");
             assertThat(config("set", "participants.rate=300", "--expect=1")).isEqualTo(1);
-            assertThat(err).startsWith("bourse: the configuration has version 2, not 1");
+            assertThat(err).startsWith("bourse: the configuration is at version 2, not 1");
         }
     }
 

@@ -99,7 +99,7 @@ final class HistoryImportCommandTest {
         load(MORNING);
         load(BARS + "2025-03-03,A,11,13,10,12.5,250\n2025-03-04,A,12,14,11,13,300\n");
 
-        assertThat(said).contains("replaced  1 rows", "left out  1 rows");
+        assertThat(said).contains("replaced  1 rows", "skipped   1 rows");
         assertThat(query("SELECT time, open, high, low, close, volume FROM bars ORDER BY time"))
                 .containsExactly(
                         "2025-02-28 00:00,10,12,9,11,100",
@@ -117,7 +117,7 @@ final class HistoryImportCommandTest {
 
             load(MORNING + "2025-03-04T15:01:00Z,A,0.000000000123,4,buy\n");
 
-            assertThat(said).contains("left out  3 rows", "20 decimals");
+            assertThat(said).contains("skipped   3 rows", "20 decimals");
             assertThat(query("SELECT close, volume FROM bars ORDER BY time"))
                     .containsExactly("11,7", "0.000000000123,4");
             journal.roll();

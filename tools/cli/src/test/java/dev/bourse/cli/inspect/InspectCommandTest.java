@@ -39,15 +39,15 @@ class InspectCommandTest {
     @CsvSource(
             quoteCharacter = '"',
             value = {
-                "at, 2026-12-22T14:30:05, \"at: must be a time with its zone\"",
-                "at, yesterday, \"at: must be a time with its zone\"",
+                "at, 2026-12-22T14:30:05, \"at: must be a timestamp with a time zone\"",
+                "at, yesterday, \"at: must be a timestamp with a time zone\"",
                 "at, 2026-12-22T15:00:01Z, \"at: '2026-12-22T15:00:01Z' is in the future, it is now"
                         + " 2026-12-22T15:00:00Z\"",
                 "sequence, -3, \"sequence: must be 1 or more, but is -3\"",
                 "web.gateway, http://127.0.0.1:8090, \"web.gateway: is not allowed, because\"",
-                "archive, missing, \"archive: 'missing' is not a folder, name the folder of a node's archive\"",
-                "history, long, \"history: must be a time from 0ms to 3650d\"",
-                "to, /, \"to: '/' exists already, name a new folder\"",
+                "archive, missing, \"archive: 'missing' is not a directory, specify a node's" + " archive directory\"",
+                "history, long, \"history: must be a duration from 0ms to 3650d\"",
+                "to, /, \"to: '/' already exists, specify a new directory\"",
             })
     void rejectsInvalidOptions(String option, String value, String fault) {
         Map<String, String> arguments = new HashMap<>(Map.of("at", "2026-12-22T14:30:05Z"));
@@ -60,10 +60,10 @@ class InspectCommandTest {
     @DisplayName("Exactly one moment and an archive are needed")
     void needsAMomentAndAnArchive() {
         assertThat(faults(Map.of()))
-                .containsExactly("at: is needed, or one of --sequence, --order and --follow in its place");
+                .containsExactly("at: is required unless you specify --sequence, --order or --follow");
         assertThat(faults(Map.of("order", "7", "sequence", "8"))).hasSize(1);
         assertThat(faults(Map.of("order", "7", "archive", "")))
-                .isEqualTo(List.of("archive: is not set, name the folder of a node's archive (exchange.archive)"));
+                .isEqualTo(List.of("archive: is not set, specify a node's archive directory (exchange.archive)"));
     }
 
     private List<String> faults(Map<String, String> options) {

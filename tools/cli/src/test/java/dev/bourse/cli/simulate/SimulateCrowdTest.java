@@ -98,7 +98,7 @@ class SimulateCrowdTest {
 
         Path result = simulate("result", THIN + " --seed 1 --scenario", file.toString());
 
-        assertThat(result.resolve("report.txt")).content().contains("Not played   1 of the scenario's events");
+        assertThat(result.resolve("report.txt")).content().contains("Not reached  1 of the scenario's events");
     }
 
     @ParameterizedTest

@@ -46,8 +46,7 @@ class SimulateReplayTest {
                 .containsExactly("time,symbol,price,quantity,side", "1777689380600000,ETHEUR,100.5,0.25,buy");
         assertThat(result.resolve("report.txt"))
                 .content()
-                .contains(
-                        "For a score, name the list of trades too.", "No score, because", "Played without a test: 1.");
+                .contains("Add the trade list to get a score.", "No score, because", "Played without a test: 1.");
     }
 
     @Test
@@ -61,6 +60,7 @@ class SimulateReplayTest {
     void optionsThatARecordingCannotObeyAreRefused() {
         assertThatThrownBy(() -> simulate(ORDERS, "--days", "2", "--calendar", "us-equities"))
                 .hasMessageStartingWith("--days, --calendar: not allowed with --replay");
-        assertThatThrownBy(() -> simulate(ORDERS, "--date", "2026-01-02")).hasMessageStartingWith("--date is for");
+        assertThatThrownBy(() -> simulate(ORDERS, "--date", "2026-01-02"))
+                .hasMessageStartingWith("--date applies only to");
     }
 }

@@ -39,7 +39,7 @@ class StatusTablesTest {
                         "state           2 of 2  15   12     -",
                         "classification  0 of 2  -    -      -",
                         "",
-                        "log of ticks: 6 batches, 770 bytes");
+                        "tick log: 6 batches, 770 bytes");
     }
 
     @Test

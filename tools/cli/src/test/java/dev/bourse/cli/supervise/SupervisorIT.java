@@ -53,7 +53,7 @@ class SupervisorIT {
 
         ProcessHandle.of(before).orElseThrow().destroyForcibly();
 
-        lines.await("data-1 ended by signal 9, restarting in 1 ms, recent failures: 1");
+        lines.await("data-1 exited on signal 9, restarting in 1 ms, recent failures: 1");
         lines.awaitAnother("data-1 is up after ");
         assertThat(pid("data-1")).isNotEqualTo(before);
         assertThat(finished).isNotDone();
@@ -79,7 +79,7 @@ class SupervisorIT {
         lines.await("data-1 does not respond to health checks, killing it");
         answering = true;
 
-        lines.await("data-1 ended by signal 9, restarting in 1 ms");
+        lines.await("data-1 exited on signal 9, restarting in 1 ms");
         lines.awaitAnother("data-1 is up after ");
         assertThat(pid("data-1")).isNotEqualTo(before);
     }
@@ -93,8 +93,8 @@ class SupervisorIT {
                 3);
 
         assertThat(finished.get(3, TimeUnit.MINUTES)).isEqualTo(Supervisor.STOPPED_AFTER_FAILURES);
-        lines.await("stopping the cluster: state-1 ended with code 9, recent failures: 3. Last output: no more"
-                + " room. Log: " + folder.toAbsolutePath().resolve("state-1.log"));
+        lines.await("stopping the cluster: state-1 exited with code 9, recent failures: 3. Last"
+                + " output: no more room. Log: " + folder.toAbsolutePath().resolve("state-1.log"));
         assertThat(Files.readString(folder.resolve("ended"))).isEqualTo("told: end\n");
     }
 
@@ -104,8 +104,8 @@ class SupervisorIT {
                 start(Map.of("data", 1), "echo 'bourse: port 1 on 127.0.0.1 is taken'; exit 1", 8);
 
         assertThat(finished.get(3, TimeUnit.MINUTES)).isEqualTo(Supervisor.STOPPED_AFTER_FAILURES);
-        lines.await("stopping the cluster: data-1 ended with code 1 during its start. Last output: bourse: port 1 on"
-                + " 127.0.0.1 is taken. Log: ");
+        lines.await("stopping the cluster: data-1 exited with code 1 during startup. Last output:"
+                + " bourse: port 1 on 127.0.0.1 is taken. Log: ");
     }
 
     @Test
@@ -117,7 +117,7 @@ class SupervisorIT {
         supervisor.orElseThrow().end();
 
         assertThat(finished.get(3, TimeUnit.MINUTES)).isZero();
-        lines.await("state-1 did not end in time, killing it");
+        lines.await("state-1 did not exit in time, killing it");
         assertThat(Files.readString(folder.resolve("ended"))).isEqualTo("told: end\ntold: end\n");
     }
 

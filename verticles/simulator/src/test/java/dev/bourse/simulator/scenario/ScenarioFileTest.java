@@ -117,7 +117,7 @@ class ScenarioFileTest {
             text.append("a%d: &a%d [%sx]\n".formatted(level, level, ("*a" + (level - 1) + ",").repeat(100)));
         }
 
-        assertThatThrownBy(() -> ScenarioFile.parse("s.yaml", text.toString())).hasMessageContaining("through aliases");
+        assertThatThrownBy(() -> ScenarioFile.parse("s.yaml", text.toString())).hasMessageContaining("nested aliases");
     }
 
     @Test

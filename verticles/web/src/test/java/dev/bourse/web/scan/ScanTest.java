@@ -117,7 +117,7 @@ class ScanTest {
             last > previous_close + [2%]       | a factor such as 1.02
             last / session_open - 1 > [2%]     | a factor such as 1.02
             [rsi_14] < 30                      | a bar size, such as rsi_14_1d
-            [rsi_14_10s] < 30                  | unless state.indicators has rsi:14@10s
+            [rsi_14_10s] < 30                  | unless state.indicators includes rsi:14@10s
             [bars_20_5m] < 30                  | a number or a column
             sector([Tech])                     | one of the sectors Energy, Real Estate
         [last-bid] > 2                     | spaces around + - * /
@@ -125,14 +125,14 @@ class ScanTest {
         change [=>] 2                      | one of < <= > >= = !=
         change [and] gap > 1               | one of < <= > >= = !=
         change > 2 and gap [order] by last | one of < <= > >= = !=
-        1 < change [<] 2                   | and or or after a condition
+        1 < change [<] 2                   | 'and' or 'or' after a condition
         bid [crosses] above ask            | only last and indicators
         change\u00a0> 2 and [Price] > 9        | a column such as last
         (change > 2[]                      | an operator or )
         change > []                        | a number or a column
         change > 2 order [last]            | by
         change > 2 order by last [down]    | asc, desc or the end
-        last > 2 * ([gap] > 1)             | a number and not a condition
+        last > 2 * ([gap] > 1)             | a number instead of a condition
         [index](BANK*) > 1                 | the function abs, class, currency, sector or symbol
         symbol([^INDEX])                   | a symbol
         """)

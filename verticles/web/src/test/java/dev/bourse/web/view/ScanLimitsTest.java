@@ -53,7 +53,7 @@ class ScanLimitsTest extends ClientsFixture {
 
         assertThat(resultsIn(5, neighbour)).isEqualTo(5);
         assertThat(clients.scans().steps()).isBetween(4 * Scans.STEPS_OF_PARTY, 6 * Scans.STEPS_OF_PARTY + 2 * COSTLY);
-        assertThat(sink(greedy.getLast()).take().getFirst()).contains("can have 100 different scans");
+        assertThat(sink(greedy.getLast()).take().getFirst()).contains("can have at most 100 different scans");
     }
 
     @Test

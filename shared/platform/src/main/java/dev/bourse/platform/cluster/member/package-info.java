@@ -1,6 +1,6 @@
 /**
- * What a member knows about the cluster: the other members, the quorum, and whether it was paused. Events of Hazelcast
- * flow in. A view of the members flows out, together with calls that can be repeated safely.
+ * Tracks cluster membership, quorum and process pauses. Turns Hazelcast events into a membership view, and provides
+ * cluster calls that are safe to retry.
  */
 @NullMarked
 package dev.bourse.platform.cluster.member;

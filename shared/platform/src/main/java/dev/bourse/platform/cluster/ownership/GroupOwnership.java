@@ -291,7 +291,8 @@ public final class GroupOwnership {
                     return returnLease(partition, epoch);
                 })
                 .onFailure(failure -> LOG.warn(
-                        "{}: cannot release the lease on partition {}, another process can acquire it after" + " this one exits",
+                        "{}: cannot release the lease on partition {}, another process can acquire it after"
+                                + " this one exits",
                         group,
                         partition,
                         failure))

@@ -301,7 +301,6 @@ public final class HazelcastOwnership implements Ownership {
                     groups.values().forEach(GroupOwnership::verify);
                     checkAll();
                 })
-                .onFailure(failure ->
-                        LOG.error("cannot load leases and participants after a cluster merge", failure));
+                .onFailure(failure -> LOG.error("cannot load leases and participants after a cluster merge", failure));
     }
 }

@@ -3,15 +3,15 @@ package dev.bourse.platform.cluster.ownership;
 import io.vertx.core.Future;
 
 /**
- * Starts and stops a group's partitions. Calls for one partition never overlap: the next call follows after the future
- * of the last one. They run on the context that registered the owner.
+ * Starts and stops a group's partitions. Calls for one partition never overlap: each call waits for the previous call's
+ * future to complete. Calls run on the context that registered the owner.
  */
 public interface PartitionOwner {
     /**
-     * Starts a partition. It counts as held when the future succeeds. If the future fails, the lease is returned and
-     * the partition is tried again later.
+     * Starts a partition. It counts as held when the future succeeds. If the future fails, the lease is released and
+     * the partition is retried later.
      *
-     * @param epoch the epoch of this ownership, higher than that of every earlier owner of the partition in this group
+     * @param epoch a fencing token, higher than the epoch of any previous owner of the partition in this group
      */
     Future<Void> acquire(int partition, long epoch);
 

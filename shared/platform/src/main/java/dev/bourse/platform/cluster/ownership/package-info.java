@@ -1,6 +1,6 @@
 /**
- * Decides which member works on which partition. The view of the members flows in. Leases with epochs flow out, so that
- * a replaced owner cannot write any more.
+ * Assigns partitions to members based on the membership view. Ownership is granted as a lease with an epoch, which
+ * fences off writes from a previous owner.
  */
 @NullMarked
 package dev.bourse.platform.cluster.ownership;

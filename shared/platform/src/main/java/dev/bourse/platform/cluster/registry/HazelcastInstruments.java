@@ -84,8 +84,7 @@ public final class HazelcastInstruments implements InstrumentRegistry {
         hazelcast.getLifecycleService().addLifecycleListener(event -> {
             if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
                 mirror.reload()
-                        .onFailure(failure ->
-                                LOG.error("cannot load the instruments after a cluster merge", failure));
+                        .onFailure(failure -> LOG.error("cannot load the instruments after a cluster merge", failure));
             }
         });
         return mirror.start().compose(loaded -> follower.settled());

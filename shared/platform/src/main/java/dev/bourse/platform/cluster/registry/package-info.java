@@ -1,6 +1,5 @@
 /**
- * The data that all members share, such as the instruments. Changes of any member flow in, and flow out to the
- * listeners of all members.
+ * Cluster-wide shared data, such as the instruments. A change on any member is delivered to listeners on every member.
  */
 @NullMarked
 package dev.bourse.platform.cluster.registry;

@@ -52,7 +52,10 @@ public final class LogFolder {
             }
             String stored = Files.readString(file).strip();
             if (!stored.equals(value)) {
-                throw new StartFailure(key + ": is " + value + ", but the pipeline state in " + folder.get() + " was computed with " + stored + ". Use the original --" + key + ". To start over, stop all processes and delete that directory, or choose another" + " --log.folder");
+                throw new StartFailure(key + ": is " + value + ", but the pipeline state in " + folder.get()
+                        + " was computed with " + stored + ". Use the original --" + key
+                        + ". To start over, stop all processes and delete that directory, or choose another"
+                        + " --log.folder");
             }
             return null;
         });

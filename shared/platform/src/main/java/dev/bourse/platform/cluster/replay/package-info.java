@@ -1,6 +1,6 @@
 /**
- * The replay logs and checkpoints from which a new owner continues the work of a partition. Batches and checkpoints
- * flow in, and are kept in the cluster, on the disk or both. They flow out again after a failover or a restart.
+ * Stores each partition's replay log and checkpoints in the cluster, on disk or both. A new owner reads them to resume
+ * after a failover or restart.
  */
 @NullMarked
 package dev.bourse.platform.cluster.replay;

@@ -19,7 +19,8 @@ public sealed interface ChangeResult {
     record Conflict(long expected, long version) implements ChangeResult {
         /** One sentence for the user. */
         public String message() {
-            return "the configuration is at version " + version + ", not " + expected + ", review the new values and try again";
+            return "the configuration is at version " + version + ", not " + expected
+                    + ", review the new values and try again";
         }
     }
 }

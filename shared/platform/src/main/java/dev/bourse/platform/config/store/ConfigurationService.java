@@ -216,7 +216,9 @@ public final class ConfigurationService {
         changed.stream()
                 .filter(key -> set.contains(key) && !known.contains(key))
                 .sorted()
-                .forEach(key -> faults.add(key + " cannot be validated, because no running process reads it. Start one, or use" + " './bourse config set'"));
+                .forEach(key ->
+                        faults.add(key + " cannot be validated, because no running process reads it. Start one, or use"
+                                + " './bourse config set'"));
         return List.copyOf(faults);
     }
 
@@ -230,8 +232,8 @@ public final class ConfigurationService {
                 String own = review.overridden().get(key);
                 read |= review.known().contains(key);
                 if (own != null) {
-                    notes.add(
-                            key + " does not change in " + answer.process() + ", which overrides it with a value from " + own);
+                    notes.add(key + " does not change in " + answer.process()
+                            + ", which overrides it with a value from " + own);
                 } else if (review.known().contains(key) && !review.live().contains(key)) {
                     later.add(answer.process());
                 }

@@ -178,7 +178,8 @@ public final class ProcessConfiguration {
             Configuration last = copy.read().orElse(Configuration.EMPTY);
             source = last.version() > 0
                     ? copy.file() + ", because Redis at " + address + " is not responding"
-                    : "local settings only, because Redis at " + address + " is not responding and there is no copy in " + copy.file();
+                    : "local settings only, because Redis at " + address + " is not responding and there is no copy in "
+                            + copy.file();
             newest = last;
             applied = last;
             start.complete(last);
@@ -220,9 +221,7 @@ public final class ProcessConfiguration {
             if (keys.contains(key) && Setting.keys().contains(key)) {
                 SharedSettings.refusal(key, value)
                         .ifPresent(reason -> LOG.error(
-                                "rejecting a value in configuration version {}: {}",
-                                configuration.version(),
-                                reason));
+                                "rejecting a value in configuration version {}: {}", configuration.version(), reason));
             }
         });
     }

@@ -1,6 +1,6 @@
 /**
- * The configuration that all processes share in Redis, with its history. Changes flow in, and are checked by the
- * running processes before they are stored. The settings of each process flow out.
+ * Stores the shared configuration and its history in Redis. Running processes validate each change before it is saved,
+ * and then receive the updated settings.
  */
 @NullMarked
 package dev.bourse.platform.config.store;

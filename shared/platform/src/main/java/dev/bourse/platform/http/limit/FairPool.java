@@ -177,7 +177,9 @@ public final class FairPool {
 
     private void require(Holder holder, int max, ErrorCode code, String who) {
         if (holder.admitted >= max) {
-            throw Problem.of(code, who + " can have at most " + max + " " + things + " at a time. Retry when one has finished")
+            throw Problem.of(
+                            code,
+                            who + " can have at most " + max + " " + things + " at a time. Retry when one has finished")
                     .retryAfter(1);
         }
     }

@@ -1,6 +1,6 @@
 /**
- * Limits for clients: token buckets by key and address, address rules, connection counts, and pools with a share for
- * each user. Addresses and times flow in. A decision or a time to wait flows out.
+ * Client limits: rate limits per key and IP address, allow and block lists, connection limits and fair-share pools.
+ * Given an address and the time, a limiter returns a decision or a retry delay.
  */
 @NullMarked
 package dev.bourse.platform.http.limit;

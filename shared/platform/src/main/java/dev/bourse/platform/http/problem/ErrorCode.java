@@ -35,8 +35,7 @@ public enum ErrorCode {
     WRONG_PASSWORD(401, "The user does not exist, or the password is wrong"),
     COMMON_PASSWORD(400, "The new password is too easy to guess"),
     SECOND_FACTOR_REQUIRED(403, "The user must set up two-factor authentication (2FA) first"),
-    CODE_REQUIRED(
-            403, "The request requires a 2FA code or a recovery code in the Bourse-Code header"),
+    CODE_REQUIRED(403, "The request requires a 2FA code or a recovery code in the Bourse-Code header"),
     WRONG_CODE(403, "The 2FA code is incorrect or has already been used"),
     NO_SECOND_FACTOR(409, "The user has not set up two-factor authentication (2FA)"),
     NOT_ALLOWED(403, "The client's role does not permit this request"),
@@ -51,7 +50,8 @@ public enum ErrorCode {
 
     // Limits.
     TOO_MANY_REQUESTS(429, "The rate limit was exceeded. Wait for the number of seconds in the Retry-After header"),
-    TOO_MANY_ATTEMPTS(429, "Too many passwords or codes were tried. Wait for the number of seconds in the Retry-After header"),
+    TOO_MANY_ATTEMPTS(
+            429, "Too many passwords or codes were tried. Wait for the number of seconds in the Retry-After header"),
     TOO_MANY_SUBSCRIPTIONS(400, "The connection has reached its maximum number of subscriptions"),
     TOO_MANY_PREFERENCES(409, "The user has reached the storage limit for preferences"),
     TOO_MANY_ALERTS(409, "The user has reached the maximum number of alerts. Remove one first"),
@@ -65,7 +65,8 @@ public enum ErrorCode {
     UNKNOWN_BREACH(404, "No running process has a record of this latency breach"),
     UNKNOWN_FIX_SESSION(404, "The FIX session is not logged on"),
     USER_EXISTS(409, "The name is taken"),
-    SECOND_OPERATOR_NEEDED(403, "The request requires four-eyes approval. Submit it as a proposal for another operator to approve"),
+    SECOND_OPERATOR_NEEDED(
+            403, "The request requires four-eyes approval. Submit it as a proposal for another operator to approve"),
     UNKNOWN_PROPOSAL(404, "The proposal does not exist, or is older than 30 days"),
     PROPOSAL_CLOSED(409, "The proposal has already been decided or has expired"),
     TOO_MANY_PROPOSALS(409, "An operator can have at most 100 open proposals. Withdraw one first"),
@@ -97,7 +98,9 @@ public enum ErrorCode {
     MAX_OPEN_TRANSFERS(422, "The account has reached the limit of 100 open transfers of this kind"),
     UNKNOWN_DESTINATION(404, "The account has no such destination"),
     MAX_DESTINATIONS(
-            422, "The account has reached the limit of 20 destinations, including removed ones that were" + " added in the last 24 hours"),
+            422,
+            "The account has reached the limit of 20 destinations, including removed ones that were"
+                    + " added in the last 24 hours"),
     EXCEEDS_TRANSFER(422, "The correction exceeds the remaining amount of the transfer"),
     TRANSFER_SENT(409, "The payment has been sent, so it can no longer be rejected or cancelled"),
     WITHDRAWALS_FROZEN(422, "Withdrawals are frozen until an operator releases them"),
@@ -179,8 +182,7 @@ public enum ErrorCode {
     INVALID_BOUND(400, "One of the instrument's bounds is out of range"),
     OFF_TICK(400, "A price is not a multiple of the tick size for its price range"),
     INVALID_TICKS(400, "The instrument's prices cannot be represented with this tick size"),
-    TICKS_CHANGED(
-            409, "The instrument's tick size has been reduced. Reload its reference data and resend the order"),
+    TICKS_CHANGED(409, "The instrument's tick size has been reduced. Reload its reference data and resend the order"),
     INVALID_DISPLAY_QUANTITY(400, "The displayed quantity is invalid for this order"),
     INVALID_MINIMUM_QUANTITY(400, "The minimum quantity is invalid for this order"),
     INVALID_TIME_IN_FORCE(400, "The order type does not support this time in force"),
@@ -194,7 +196,9 @@ public enum ErrorCode {
     CREDIT_LIMIT(422, "The account would borrow more than its credit limit allows"),
     INSUFFICIENT_MARGIN(422, "The account would have insufficient equity"),
     NOTHING_TO_BORROW(422, "The exchange does not have enough of the asset to lend"),
-    NO_MARK_PRICE(422, "A short sale requires a mark price, which needs a reference price or trades in three separate minutes"),
+    NO_MARK_PRICE(
+            422,
+            "A short sale requires a mark price, which needs a reference price or trades in three separate minutes"),
     INVALID_MARGIN_TERMS(400, "The margin terms are invalid for this instrument"),
     ACCOUNT_IS_BLOCK(422, "A block account trades on behalf of others and cannot receive credit"),
     INVALID_CREDIT_LIMIT(400, "A credit limit must be at least 0 and less than 2^62 minor units"),
@@ -203,7 +207,9 @@ public enum ErrorCode {
     ASSET_MISSING(422, "The exchange does not hold enough of the asset to pay this withdrawal"),
     NOTHING_TO_LIQUIDATE(422, "Only open positions in accounts with outstanding loans can be liquidated"),
     LIQUIDATION_CANNOT_TRADE(
-            422, "No order that the account and the exchange can fund would execute immediately within" + " the limit price and the price band"),
+            422,
+            "No order that the account and the exchange can fund would execute immediately within"
+                    + " the limit price and the price band"),
     INVALID_FUNDS(400, "Only budget orders and market buys can specify funds"),
     INVALID_ORDER_AMOUNT(400, "The amount is invalid for this order"),
     INVALID_OCO(400, "An order with these terms cannot be one-cancels-other"),
@@ -219,15 +225,18 @@ public enum ErrorCode {
     INVALID_CLIENT_ORDER_ID(400, "A client order ID must be 1 to 36 printable ASCII characters"),
     DUPLICATE_CLIENT_ORDER_ID(409, "The account has already used the client order ID for another order"),
     NOTHING_TO_REPLACE(400, "The request does not specify any field to change"),
-    STOP_WOULD_TRIGGER(422, "The last price has already reached the stop price. Set triggerAtOnce to let the order trigger" + " immediately"),
-    INVALID_TRIGGER_AT_ONCE(
-            400, "triggerAtOnce applies only to untriggered stop and stop-limit orders"),
+    STOP_WOULD_TRIGGER(
+            422,
+            "The last price has already reached the stop price. Set triggerAtOnce to let the order trigger"
+                    + " immediately"),
+    INVALID_TRIGGER_AT_ONCE(400, "triggerAtOnce applies only to untriggered stop and stop-limit orders"),
     INVALID_REDUCE_ONLY(400, "An order with these terms cannot be reduce-only"),
     EXCEEDS_POSITION(422, "An exit order cannot be larger than its position"),
     POSITION_IN_ORDERS(422, "Other open orders already cover the position. Cancel them first"),
     MAX_EXITS(422, "The position has reached the limit of 100 exit orders"),
     INVALID_SELF_TRADE_SCOPE(400, "Only accounts that belong to a firm can use the self-trade scope firm"),
-    BRACKET_HAS_EXIT(409, "The bracket has an open exit order, which grows with further fills. Change that order instead"),
+    BRACKET_HAS_EXIT(
+            409, "The bracket has an open exit order, which grows with further fills. Change that order instead"),
     EXCEEDS_ORDER_AMOUNT(422, "After the change, the buy could cost more than its amount"),
     VALUE_OVERFLOW(422, "Price times quantity is too large"),
     PHASE_REFUSES_ORDERS(422, "The instrument does not accept orders in its current phase"),

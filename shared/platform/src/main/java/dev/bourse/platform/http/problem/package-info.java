@@ -1,6 +1,6 @@
 /**
- * The errors of all APIs, in one table of codes. Refused requests flow in as a code and a detail. Problems flow out as
- * exceptions, which {@code platform.http} writes as RFC 9457 documents.
+ * The error codes shared by all APIs. A handler rejects a request by throwing a problem with a code and a detail
+ * message, which {@code platform.http} renders as an RFC 9457 response.
  */
 @NullMarked
 package dev.bourse.platform.http.problem;

@@ -84,8 +84,7 @@ public final class SocketServer<C> {
         this.contract = contract;
         this.service = service;
         clients = new SocketClients<>(name, limits, clock, telemetry, service, this::receive);
-        problems = telemetry.counter(
-                "http.socket.problems", "Rejected messages from WebSocket clients", "api", name);
+        problems = telemetry.counter("http.socket.problems", "Rejected messages from WebSocket clients", "api", name);
     }
 
     /** See {@link SocketClients#accept}. */

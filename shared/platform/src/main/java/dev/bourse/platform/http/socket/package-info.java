@@ -1,6 +1,6 @@
 /**
- * The WebSocket layer of all APIs. Messages of clients flow in and are checked against the contract. Answers, problem
- * details and live data flow out, as fast as each client reads.
+ * The WebSocket layer shared by all APIs. Validates client messages against the contract, and sends responses, problem
+ * details and live data with per-client backpressure.
  */
 @NullMarked
 package dev.bourse.platform.http.socket;

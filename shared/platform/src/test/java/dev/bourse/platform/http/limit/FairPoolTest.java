@@ -33,7 +33,7 @@ class FairPoolTest {
         first.close();
         first.close();
 
-        assertEquals("A user can have 1 uploads at a time. Retry when one has ended", ofUser.detail());
+        assertEquals("A user can have at most 1 uploads at a time. Retry when one has finished", ofUser.detail());
         assertEquals(
                 List.of(ErrorCode.TOO_MANY_REQUESTS, ErrorCode.TOO_MANY_REQUESTS, ErrorCode.OVERLOADED),
                 List.of(ofUser.code(), ofAddress.code(), ofAll.code()));

@@ -1,6 +1,6 @@
 /**
- * Simulates the public market data of Binance, Coinbase and Kraken on loopback. A recorded or generated tape flows in.
- * WebSocket messages and REST answers flow out, to the tests of the adapters and to the failure suite.
+ * Simulates the Binance, Coinbase and Kraken market data APIs on loopback. Serves a recorded or generated tape over
+ * WebSocket and REST to the adapter tests and the failure suite.
  */
 @NullMarked
 package dev.bourse.chaos.venue;

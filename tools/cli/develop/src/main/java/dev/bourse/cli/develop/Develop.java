@@ -75,8 +75,8 @@ public final class Develop {
 
     @Command(
             name = "env",
-            description =
-                    "Print shell commands that put the JDK, Maven and Node.js that Bourse uses on the PATH." + " Apply them with: eval \"$(./bourse env)\"")
+            description = "Print shell commands that put the JDK, Maven and Node.js that Bourse uses on the PATH."
+                    + " Apply them with: eval \"$(./bourse env)\"")
     static final class Env implements Runnable {
         /** The script has already chosen this JDK, and put the other tools on this process's PATH. */
         @Override

@@ -43,17 +43,22 @@ final class TestCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "TEST",
-            description = "A class such as OrderBookTest, one method as CLASS#METHOD, or a path such as" + " verticles/state. A path selects the unit and integration tests that cover it." + " Specifying a class also runs its long tests.")
+            description = "A class such as OrderBookTest, one method as CLASS#METHOD, or a path such as"
+                    + " verticles/state. A path selects the unit and integration tests that cover it."
+                    + " Specifying a class also runs its long tests.")
     List<String> names = new ArrayList<>();
 
     @Option(
             names = "--integration",
-            description = "Run the integration tests instead. If no TEST is given, also run the format," + " architecture and documentation checks.")
+            description = "Run the integration tests instead. If no TEST is given, also run the format,"
+                    + " architecture and documentation checks.")
     boolean integration;
 
     @Option(
             names = "--all",
-            description = "Run the unit, integration and long tests, with larger inputs and a new random seed. If" + " no TEST is given, also run Error Prone and Checkstyle, and build the site and the" + " release.")
+            description = "Run the unit, integration and long tests, with larger inputs and a new random seed. If"
+                    + " no TEST is given, also run Error Prone and Checkstyle, and build the site and the"
+                    + " release.")
     boolean all;
 
     @Option(names = "--coverage", description = "Report code coverage.")
@@ -71,7 +76,8 @@ final class TestCommand implements Callable<Integer> {
         TestSelection selection = new TestSelection(tree.root(), tier());
         (names.isEmpty() ? List.of(".") : names).forEach(selection::add);
         if (coverage && !names.isEmpty()) {
-            throw new IllegalArgumentException("--coverage measures a whole tier, so it cannot be combined with test names");
+            throw new IllegalArgumentException(
+                    "--coverage measures a whole tier, so it cannot be combined with test names");
         }
         if (all) {
             properties.putIfAbsent(
@@ -161,7 +167,8 @@ final class TestCommand implements Callable<Integer> {
             await(start(coverage ? List.of(TestPlan.COVERAGE) : List.of(), slots, tree, report));
         }
         if (coverage) {
-            Develop.tell("the coverage report is in " + tree.root().resolve("tools/checks/target/site/jacoco-aggregate"));
+            Develop.tell(
+                    "the coverage report is in " + tree.root().resolve("tools/checks/target/site/jacoco-aggregate"));
         }
     }
 

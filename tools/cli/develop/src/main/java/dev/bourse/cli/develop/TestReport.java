@@ -229,7 +229,8 @@ final class TestReport {
             synchronized (TestReport.this) {
                 unfinished.remove(this);
                 if (!running.isEmpty()) {
-                    String what = running + ", whose JVM exited with code " + code + ". The remaining classes in that JVM did not run";
+                    String what = running + ", whose JVM exited with code " + code
+                            + ". The remaining classes in that JVM did not run";
                     fail(what, "test " + running, List.copyOf(lastLines));
                 } else if (code != 0) {
                     fail(job.name() + " with exit code " + code, job.repeat(), List.copyOf(lastLines));

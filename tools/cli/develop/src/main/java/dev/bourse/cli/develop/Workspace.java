@@ -36,7 +36,8 @@ final class Workspace {
 
     Workspace() throws IOException {
         if (!Files.exists(root.resolve("pom.xml"))) {
-            throw new IOException("this command requires the Bourse source tree, but " + root + " is not a source tree");
+            throw new IOException(
+                    "this command requires the Bourse source tree, but " + root + " is not a source tree");
         }
         // Ctrl-C reaches all processes, but a signal to this one alone would leave its children running.
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop));
@@ -115,7 +116,8 @@ final class Workspace {
         var _ = process.onExit()
                 .orTimeout(deadline.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(_ -> {
-                    output.accept("bourse: killing " + command.getFirst() + ", which did not exit within " + deadline.toMinutes() + " min");
+                    output.accept("bourse: killing " + command.getFirst() + ", which did not exit within "
+                            + deadline.toMinutes() + " min");
                     Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                             .forEach(ProcessHandle::destroyForcibly);
                     return process;

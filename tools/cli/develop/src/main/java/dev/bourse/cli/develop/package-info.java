@@ -1,7 +1,6 @@
 /**
- * The commands that need the source tree: to build, test, format and release Bourse. Arguments flow in, and calls of
- * Maven and npm flow out. They are part of the one command line, and the script also starts them alone, before the rest
- * is built.
+ * The commands that build, test, format and release Bourse by invoking Maven and npm in the source tree. They are part
+ * of the main CLI, but the script can also run them before the other modules are built.
  */
 @NullMarked
 package dev.bourse.cli.develop;

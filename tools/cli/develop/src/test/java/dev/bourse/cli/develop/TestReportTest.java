@@ -80,7 +80,7 @@ class TestReportTest {
         assertThat(output.end(0)).isFalse();
         assertThat(console)
                 .startsWith("Stopped: some job ExitingTest")
-                .anyMatch(line -> line.startsWith("FAILED ExitingTest, in which its JVM ended with exit code 0."));
+                .anyMatch(line -> line.startsWith("FAILED ExitingTest, whose JVM exited with code 0."));
     }
 
     @Test

@@ -16,6 +16,6 @@ class WorkspaceIT {
         int code = new Workspace().run(".", List.of("sleep", "3600"), output::add, Duration.ofMillis(1));
 
         assertThat(code).isNotZero();
-        assertThat(output).singleElement().asString().startsWith("bourse: killing sleep, which has not ended");
+        assertThat(output).singleElement().asString().startsWith("bourse: killing sleep, which did not exit");
     }
 }

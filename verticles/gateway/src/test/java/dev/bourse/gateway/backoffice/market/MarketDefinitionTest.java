@@ -65,12 +65,12 @@ class MarketDefinitionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ''                                     | m.yaml:1: the file has no sections
-        assets: [                              | m.yaml:1: this is not YAML
+        assets: [                              | m.yaml:1: invalid YAML
         assets: {symbol: A}                    | m.yaml:1: assets is not a list
         assets: [A]                            | m.yaml:1: asset: has no fields
         assets: [{symbol: [A], decimals: 0}]   | m.yaml:1: asset: symbol must have one value
         assets: [{symbol: A B, decimals: 0}]   | m.yaml:1: asset A B: symbol
-        assets: &again [*again]                | m.yaml:1: this is not YAML: line 1 is more than 8 levels deep
+        assets: &again [*again]                | m.yaml:1: invalid YAML: line 1 is more than 8 levels deep
         """)
     void aFileOfAnotherShapeIsRefused(String text, String fault) {
         assertThat(faults(text)).singleElement().asString().startsWith(fault);
