@@ -78,7 +78,7 @@ describe('the ticket', () => {
     await expect(control(page, 'price')).toHaveValue('101.01');
     await ticket.getByLabel('Post-only').check();
     await page.getByTestId('review').press('Enter');
-    await expect(ticket.getByRole('alert')).toContainText('trade at once');
+    await expect(ticket.getByRole('alert')).toContainText('trade immediately');
     await ticket.getByRole('button', { name: '10%' }).click();
     await expect(control(page, 'quantity')).toHaveValue('99');
 

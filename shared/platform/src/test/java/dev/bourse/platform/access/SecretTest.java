@@ -26,6 +26,6 @@ class SecretTest {
         assertThatThrownBy(() -> Secret.ofText(Base64.getUrlEncoder().encodeToString(bytes)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at least 32 bytes long, but has 31");
-        assertThatThrownBy(() -> Secret.ofText("")).hasMessageContaining("not 0");
+        assertThatThrownBy(() -> Secret.ofText("")).hasMessageContaining("but has 0");
     }
 }

@@ -74,7 +74,7 @@ class BackupCommandsTest {
 
         assertThat(run(new RestoreCommand(), "new")).isOne();
 
-        assertThat(said).contains("secret has data", "--skip=secrets");
+        assertThat(said).contains("secret contains data", "--skip=secrets");
         assertThat(folder.resolve("new/history")).doesNotExist();
         assertThat(run(new RestoreCommand(), "new", "--skip=secrets")).isZero();
         assertThat(folder.resolve("new/gateway/secret")).hasContent("another");

@@ -85,7 +85,7 @@ class ScenarioFileTest {
         percent: 12.5  | percent: -12.5    | 14: percent must be a number from 0.01 to 90, but is '-12.5'
         sector: Chips, | symbols: [OFF],   | 14: symbols must be instruments of the scenario, but include OFF
         sector: Chips, | symbols: [],      | 14: symbols must be a list of names
-        Down}          | Down              | 15: this is not YAML
+        Down}          | Down              | 15: invalid YAML
         """)
     void aFaultIsRefusedWithItsLineAndReason(String right, String wrong, String message) {
         assertThatThrownBy(() -> ScenarioFile.parse("s.yaml", WHOLE.replace(right, wrong)))

@@ -174,7 +174,7 @@ class ScanTest {
         Scan large = start("sma_1000_1d + sma_999_1d + sma_998_1d > 0", "ann");
         Scan further = start("rsi_14_1d < 30", "ann");
 
-        assertThat(rerun(further, "ann").toString()).contains("A user can have 24 indicator slots");
+        assertThat(rerun(further, "ann").toString()).contains("A user can have at most 24 indicator slots");
         assertThat(start("rsi_2_1d < 30", "ben").result()).isEqualTo(new ScanResult.Loading("Loading rsi_2_1d: 0 %"));
 
         assertThat(run("sma_1000_1m crosses above sma_999_1m", 1).toString()).contains("these need 32 slots");

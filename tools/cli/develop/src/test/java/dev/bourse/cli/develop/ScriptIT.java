@@ -178,7 +178,7 @@ class ScriptIT {
         program(folder.resolve("bin/mvn"), "#!/bin/sh\n[ \"$2\" = --version ] && echo 'Apache Maven 4.0.0'\n");
 
         assertThat(run("my tree/bourse", "run"))
-                .containsExactly(building("tools/cli"), "bourse: the build failed, see the lines above");
+                .containsExactly(building("tools/cli"), "bourse: the build failed, see the output above");
     }
 
     @Test
