@@ -53,7 +53,7 @@ class AccountOptionsTest {
         A 7203.T   | --quantity 1 --currency USD                                | Add --rate JPY=RATE
         A 7203.T   | --quantity 1 --rate JPY=1/100                              | Net profit 18.18
         SAP.DE FX  | --quantity 1 --currency USD --rate EUR=FX                  | Net profit 2,502.00
-        A          | --rate EUR=2                                               | --rate must be a currency
+        A          | --rate EUR=2                                               | --rate must be an instrument currency
         A B        | --quantity 1 --instruments @ --currency USD --rate EUR=2   | Net profit 918.00
         """)
     void anOptionIsObeyedOrRefused(String symbols, String options, String printed) throws IOException {
