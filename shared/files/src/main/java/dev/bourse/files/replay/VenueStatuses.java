@@ -47,7 +47,7 @@ final class VenueStatuses {
         if (into.computeIfAbsent(symbol, _ -> new TreeMap<>()).put(time, status) == null
                 && ++count > ShadowMarket.MAX_ORDERS) {
             throw new IllegalArgumentException("the recording has more than " + ShadowMarket.MAX_ORDERS
-                    + " changes of a trading status. Choose fewer instruments with --symbols");
+                    + " trading status changes. Choose fewer instruments with --symbols");
         }
     }
 

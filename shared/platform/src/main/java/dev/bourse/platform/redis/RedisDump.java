@@ -120,7 +120,7 @@ public final class RedisDump implements AutoCloseable {
             case "stream" -> List.of(Request.cmd(Command.XRANGE, key, "-", "+"));
             default ->
                 throw new IOException("the key '" + key + "' in Redis has the type " + type
-                        + ", which Bourse does not use. Give Bourse a server of its own, or use --skip=redis");
+                        + ", which Bourse does not use. Give Bourse a dedicated server, or use --skip=redis");
         };
     }
 
