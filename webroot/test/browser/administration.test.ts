@@ -195,7 +195,7 @@ describe('an operator', () => {
     await (await operator()).api.call('PUT', `/v1/users/${second.name}/role`, { role: 'operator' });
     const { page, panel, network } = await openPanel('approvals');
     // Only a real market refuses it. SecondOperatorIT expects the same end of the text.
-    const detail = 'The amount needs a second operator. POST /v1/proposals asks for one';
+    const detail = 'The amount requires approval from a second operator. Propose it with POST /v1/proposals';
     network.mock(/deposits$/, () => refusal('second-operator-needed', { detail }));
     await button(panel, 'Book deposit').press('Enter');
     await send(page, { account: String(trader.account), amount: '250000', reference: second.name });

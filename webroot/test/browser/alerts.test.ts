@@ -74,7 +74,7 @@ describe('alerts', () => {
     await expect(dialog.getByRole('textbox')).toBeFocused();
     await page.keyboard.type('https://169.254.169.254/latest');
     await page.keyboard.press('Enter');
-    await expect(dialog.getByRole('alert')).toHaveText('The URL does not lead to a public address');
+    await expect(dialog.getByRole('alert')).toHaveText('The URL does not resolve to a public address');
     await dialog.getByRole('textbox').fill(url);
     await page.keyboard.press('Enter');
     const secret = await dialog.getByRole('textbox', { name: 'Secret' }).inputValue();

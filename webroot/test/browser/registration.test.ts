@@ -140,7 +140,7 @@ describe('a newcomer', () => {
     await page.getByTestId('sign-in').press('Enter');
     await send(page, { user: user.name, password: user.password });
     await answer(first);
-    await expect(question.getByRole('alert')).toContainText('used before');
+    await expect(question.getByRole('alert')).toContainText('already been used');
     await answer(second);
     await choose('Second factor');
     await expect(page.getByRole('dialog')).toContainText('Recovery codes left: 8');

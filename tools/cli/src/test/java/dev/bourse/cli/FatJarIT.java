@@ -79,7 +79,7 @@ class FatJarIT {
                     .hasValueSatisfying(line -> assertThat(line).startsWith("Bourse is up after "));
             assertThat(out.readLine()).startsWith("Bourse is at http://127.0.0.1:");
             assertThat(out.readLine()).startsWith("This is a signal service");
-            assertThat(out.readLine()).startsWith("For the console");
+            assertThat(out.readLine()).startsWith("To open the console");
             assertThat(out.readLine()).isEqualTo("Settings, ports and logs are in " + log);
 
             // Process.destroy would close the streams, which are still needed.

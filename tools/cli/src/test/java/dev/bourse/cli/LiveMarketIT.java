@@ -84,7 +84,7 @@ class LiveMarketIT {
         List<String> printed = Objects.requireNonNull(market).printed();
 
         assertThat(printed).anyMatch(line -> line.matches("\\[\\d/6] .+"));
-        await().until(() -> printed.stream().anyMatch(line -> line.startsWith("A simulated crowd trades")));
+        await().until(() -> printed.stream().anyMatch(line -> line.startsWith("Simulated traders are trading")));
     }
 
     @Test
@@ -95,7 +95,7 @@ class LiveMarketIT {
         Stream<String> beforeTheLastLine = printed.stream()
                 .dropWhile(line -> !line.startsWith("Bourse is up"))
                 .takeWhile(line -> !line.startsWith("Settings, ports and logs"))
-                .filter(line -> !line.startsWith("A feed does not work"));
+                .filter(line -> !line.startsWith("A feed is failing"));
 
         assertThat(beforeTheLastLine).hasSizeBetween(1, 9);
     }

@@ -55,7 +55,7 @@ class RunIT {
     /** These warn of a busy machine, or of a write that the kill has torn. */
     private static final Pattern BY_CHANCE =
             Pattern.compile("BlockedThreadChecker|LatencyMonitor| c(om)?\\.h(azelcast)?\\.|Timeout \\d+| within "
-                    + "|released before|work without PostgreSQL|RecordingEnd");
+                    + "|released before|running without PostgreSQL|RecordingEnd");
 
     @TempDir
     static Path folder;

@@ -120,7 +120,7 @@ class SignalServiceIT {
         assertThat(visitor.send("POST", "demo", "").body()).contains("demo-closed");
         assertThat(operator.send("POST", "assets", "{\"symbol\":\"USD\",\"decimals\":2}")
                         .body())
-                .contains("needs trading.enabled");
+                .contains("requires trading.enabled");
         assertThat(new JsonObject(shell("curl -s http://localhost:8080/config.json")))
                 .isEqualTo(JsonObject.of("signIn", true, "trading", false, "orderBooks", false, "demo", false));
 

@@ -178,6 +178,6 @@ final class AlpacaRoutes {
 
     private Counter count(String outcome) {
         return venue.telemetry()
-                .counter("alpaca.requests", "requests of the API for Alpaca's clients", "outcome", outcome);
+                .counter("alpaca.requests", "Requests to the Alpaca-compatible API", "outcome", outcome);
     }
 }

@@ -66,7 +66,7 @@ final class ExchangeInfoPairs {
             return Optional.empty();
         }
         objects(info, "exchangeFilters")
-                .forEach(filter -> notes.accept("not obeyed are the filters", text(filter, "filterType")));
+                .forEach(filter -> notes.accept("these filters are not enforced", text(filter, "filterType")));
         List<JsonObject> pairs = new ArrayList<>();
         for (JsonObject symbol : symbols) {
             String name = text(symbol, "symbol");
@@ -74,13 +74,13 @@ final class ExchangeInfoPairs {
                 continue;
             }
             if (symbol.containsKey("contractType") || Boolean.FALSE.equals(symbol.getValue("isSpotTradingAllowed"))) {
-                notes.accept("left out, because they are not traded spot", name);
+                notes.accept("skipped, because spot trading is not allowed", name);
             } else if (!text(symbol, "status").equals("TRADING")) {
-                notes.accept("left out, because the status is " + text(symbol, "status"), name);
+                notes.accept("skipped, because the status is " + text(symbol, "status"), name);
             } else {
                 pairs.add(instrument(symbol));
                 if (restrictsOrders(symbol)) {
-                    notes.accept("all kinds of orders are accepted, although the file forbids some for", name);
+                    notes.accept("all order types are accepted, although the file disallows some for", name);
                 }
             }
         }

@@ -90,7 +90,7 @@ final class BarRequests {
         String reason = String.valueOf(failure.getMessage());
         if (failure instanceof ReplyException reply && reply.failureCode() == REFUSED && !reason.equals(refusal)) {
             refusal = reason;
-            LOG.error("classification: partition {}: new engines that read bars cannot start: {}", partition, reason);
+            LOG.error("classification: partition {}: cannot start new engines that read bars: {}", partition, reason);
         }
     }
 }

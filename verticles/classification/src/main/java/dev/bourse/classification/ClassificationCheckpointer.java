@@ -133,7 +133,7 @@ final class ClassificationCheckpointer {
                     if (failure instanceof ReplayLog.Fenced) {
                         fenced.run();
                     } else {
-                        LOG.warn("classification: partition {}: change of engines not stored, retrying", partition);
+                        LOG.warn("classification: partition {}: cannot store the engine change, retrying", partition);
                         vertx.setTimer(pauses.nextMillis(), due -> storeChange(sequence, checkpoint, action));
                     }
                 });
@@ -147,7 +147,7 @@ final class ClassificationCheckpointer {
                 signalPublisher.after(() -> storing.transform(before -> store.apply(sequence, checkpoint))
                         .onComplete(result::tryComplete, result::tryFail)));
         long timer = vertx.setTimer(
-                HAND_OVER_MILLIS, late -> result.tryFail("no answer within " + HAND_OVER_MILLIS + " ms"));
+                HAND_OVER_MILLIS, late -> result.tryFail("no response within " + HAND_OVER_MILLIS + " ms"));
         return result.future().onComplete(ended -> vertx.cancelTimer(timer));
     }
 
@@ -184,7 +184,7 @@ final class ClassificationCheckpointer {
             fenced.run();
         } else {
             LOG.warn(
-                    "classification: partition {}: checkpoint not stored, retrying at the next request",
+                    "classification: partition {}: cannot store the checkpoint, retrying on the next request",
                     partition,
                     failure);
         }

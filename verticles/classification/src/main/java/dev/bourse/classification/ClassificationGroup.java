@@ -96,7 +96,7 @@ public final class ClassificationGroup implements Group {
             Counter restarts = node.telemetry()
                     .counter(
                             "classification.python.restarts",
-                            "Python processes that were replaced because they ended or hung");
+                            "Python processes restarted after they exited or hung");
             EngineLoader factories = loader.get();
             ScanDeployer.register(
                     node.vertx(),

@@ -32,17 +32,17 @@ final class ClassificationMetrics {
 
     ClassificationMetrics(Telemetry telemetry) {
         this.telemetry = telemetry;
-        states = telemetry.counter("classification.states", "Classified states");
-        signals = telemetry.counter("classification.signals", "Sent signals");
-        unknown = telemetry.counter("classification.states.unknown", "Dropped states of unknown instruments");
+        states = telemetry.counter("classification.states", "States classified");
+        signals = telemetry.counter("classification.signals", "Signals sent");
+        unknown = telemetry.counter("classification.states.unknown", "States dropped because the instrument is unknown");
         repeated = telemetry.counter(
-                "classification.signals.known", "Signals that a previous owner had sent, not sent again");
+                "classification.signals.known", "Duplicate signals suppressed because a previous owner had already sent them");
         checkpoints = telemetry.counter("classification.checkpoints", "Stored checkpoints");
         fresh = telemetry.counter(
-                "classification.engines.fresh", "Engines that started on a partition without its earlier classes");
+                "classification.engines.fresh", "Engines that started on a partition without their previous classes");
         fenced = telemetry.counter("classification.fenced", "Partitions stopped because another process owned them");
-        fullLogs = telemetry.counter("classification.log.full", "Appends of signals that waited for a reader");
-        lostLogs = telemetry.counter("classification.log.gone", "Logs of signals lost with all of their copies");
+        fullLogs = telemetry.counter("classification.log.full", "Signal log appends delayed by a slow reader");
+        lostLogs = telemetry.counter("classification.log.gone", "Signal logs for which every replica was lost");
         failover = telemetry.hop("failover.classification");
         arrival = telemetry.hop("state-classification");
         application = telemetry.hop("classification");
@@ -86,7 +86,7 @@ final class ClassificationMetrics {
         telemetry
                 .counter(
                         "classification.registry.changes",
-                        "Partitions that have changed to a version of an engine",
+                        "Partitions that have switched to an engine version",
                         "engine",
                         version.engine(),
                         "version",
@@ -100,7 +100,7 @@ final class ClassificationMetrics {
                 version,
                 first -> telemetry.counter(
                         "classification.registry.states",
-                        "States that a version of an engine has evaluated, without those in the shadow",
+                        "States evaluated by an engine version, excluding shadow evaluations",
                         "engine",
                         version.engine(),
                         "version",
@@ -112,14 +112,14 @@ final class ClassificationMetrics {
         telemetry
                 .counter(
                         "classification.shadow.compared",
-                        "Results of new versions of engines that were compared with those of the current one",
+                        "Shadow results from a new engine version that were compared with the current version",
                         "engine",
                         engine)
                 .add(instruments);
         telemetry
                 .counter(
                         "classification.shadow.different",
-                        "Results of new versions of engines that differed from those of the current one",
+                        "Shadow results from a new engine version that differed from the current version",
                         "engine",
                         engine)
                 .add(different);
@@ -133,8 +133,7 @@ final class ClassificationMetrics {
     void logLost(int partition, long known, long after) {
         lostLogs.increment();
         LOG.error(
-                "classification: partition {}: the log of signals is lost with all of its copies. Readers cannot catch"
-                        + " up on its signals. The last known batch is {}, the next batch is {}",
+                "classification: partition {}: every replica of the signal log was lost. Readers" + " cannot catch up on its signals. The last known batch is {}, the next batch is {}",
                 partition,
                 known,
                 after + 1);

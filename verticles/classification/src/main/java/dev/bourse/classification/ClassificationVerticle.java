@@ -155,7 +155,7 @@ final class ClassificationVerticle extends VerticleBase {
                 restored.progress(), fresh.stream().map(EngineIdentity::id).toList());
         for (EngineIdentity engine : fresh) {
             engines.metrics().fresh();
-            LOG.warn("classification: partition {}: {} starts without earlier classes", number, engine);
+            LOG.warn("classification: partition {}: {} is starting without its previous classes", number, engine);
         }
     }
 
@@ -169,7 +169,7 @@ final class ClassificationVerticle extends VerticleBase {
         return checkpointer
                 .handOver()
                 .onFailure(failure -> LOG.warn(
-                        "classification: partition {}: last checkpoint not stored, next owner uses an older one: {}",
+                        "classification: partition {}: cannot store the final" + " checkpoint, so the next owner will use an older one: {}",
                         number,
                         failure.toString()))
                 .transform(stored -> halt());

@@ -135,7 +135,7 @@ final class EngineRollout {
         barInputs.keySet().retainAll(versions);
         folder.retain(versions)
                 .compose(deleted -> folder.storeList(found))
-                .onFailure(failure -> LOG.warn("classification: cannot update the folder of payloads", failure));
+                .onFailure(failure -> LOG.warn("classification: cannot update the payload directory", failure));
         serve(found);
     }
 

@@ -103,7 +103,7 @@ final class Engines implements AutoCloseable {
             return new RotatingLog("classification-log", log.file(), LOG_FILE_BYTES, LOG_FILES_KEPT, LOG_QUEUE);
         } catch (IOException unwritable) {
             throw new StartFailure(
-                    log.file() + " cannot be written, name another file with --classification.log-file", unwritable);
+                    log.file() + " cannot be written, choose another file with --classification.log-file", unwritable);
         }
     }
 

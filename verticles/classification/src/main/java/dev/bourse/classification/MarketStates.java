@@ -54,7 +54,7 @@ final class MarketStates {
                 .eventBus()
                 .<StateBatch>request(Stage.STATES.query(partition), new JsonObject().put("op", "latest"))
                 .onSuccess(answer -> add(answer.body(), instruments))
-                .onFailure(failure -> LOG.debug("no states of {} yet: {}", instruments, failure.toString()));
+                .onFailure(failure -> LOG.debug("no states for {} yet: {}", instruments, failure.toString()));
     }
 
     private void add(StateBatch batch, List<Instrument> instruments) {

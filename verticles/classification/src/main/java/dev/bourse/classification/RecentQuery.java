@@ -33,11 +33,11 @@ record RecentQuery(
         }
         Object instrument = query.getValue("instrument");
         if (instrument != null && !(instrument instanceof Integer id && id >= 0)) {
-            throw rejection(query, "instrument", "the id of an instrument, a whole number from 0");
+            throw rejection(query, "instrument", "an instrument ID (a non-negative integer)");
         }
         Object engine = query.getValue("engine");
         if (engine != null && !(engine instanceof String)) {
-            throw rejection(query, "engine", "the id of an engine, a text");
+            throw rejection(query, "engine", "an engine ID (a string)");
         }
         if (!(query.getValue("from", 0) instanceof Number from)) {
             throw rejection(query, "from", "milliseconds since 1970");

@@ -130,7 +130,7 @@ final class SignalPublisher {
         log.append(partition, epoch, entries, Optional.empty())
                 .onComplete(result -> appended(items, entries, result), failure -> {
                     LOG.warn(
-                            "classification: partition {}: signals not appended to the log, retrying",
+                            "classification: partition {}: cannot append signals to the log, retrying",
                             partition,
                             failure);
                     retry(items, entries);

@@ -123,9 +123,9 @@ class ClassificationGroupIT {
                         "400 limit must be 1 to 10000, but is '0'",
                         "400 limit must be 1 to 10000, but is '10001'",
                         "400 limit must be 1 to 10000, but is 'many'",
-                        "400 instrument must be the id of an instrument, a whole number from 0, but is 'ACME'",
-                        "400 instrument must be the id of an instrument, a whole number from 0, but is '-1'",
-                        "400 engine must be the id of an engine, a text, but is '7'");
+                        "400 instrument must be an instrument ID (a non-negative integer), but is 'ACME'",
+                        "400 instrument must be an instrument ID (a non-negative integer), but is '-1'",
+                        "400 engine must be an engine ID (a string), but is '7'");
     }
 
     @Test
@@ -186,8 +186,7 @@ class ClassificationGroupIT {
     void theStartFailsIfTheStatesLackTheLookbackOfAnEngine() {
         assertThatThrownBy(() -> deploy("classification.engines", "range", "state.lookbacks", "30,50"))
                 .isInstanceOf(StartFailure.class)
-                .hasMessage("engine 'range' needs the lookback 20, and the states have [30, 50], add it to"
-                        + " state.lookbacks");
+                .hasMessage("engine 'range' requires lookback 20, but only [30, 50] are computed. Add" + " it to state.lookbacks");
     }
 
     @Test
@@ -200,7 +199,7 @@ class ClassificationGroupIT {
                         taken.resolve("below").toString()))
                 .isInstanceOf(StartFailure.class)
                 .hasMessage(taken.resolve("below")
-                        + " cannot be written, name another file with --classification.log-file");
+                        + " cannot be written, choose another file with --classification.log-file");
     }
 
     private Instrument add(String symbol) {

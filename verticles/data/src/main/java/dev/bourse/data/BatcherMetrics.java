@@ -14,12 +14,12 @@ final class BatcherMetrics implements BatcherCounters {
     private final Counter undrained;
 
     BatcherMetrics(Telemetry telemetry) {
-        batches = telemetry.counter("data.batches", "Batches of ticks sent");
+        batches = telemetry.counter("data.batches", "Tick batches sent");
         ticks = telemetry.counter("data.ticks", "Ticks sent");
-        shed = telemetry.counter("data.shed", "Ticks dropped because their partition had no room");
+        shed = telemetry.counter("data.shed", "Ticks dropped because the partition's queue was full");
         conflated = telemetry.counter(
-                "data.conflated", "Ticks merged with a waiting tick because their partition had no room");
-        blocked = telemetry.counter("data.blocked", "Times that a feed had to wait because a partition had no room");
+                "data.conflated", "Ticks merged into a queued tick because the partition's queue was full");
+        blocked = telemetry.counter("data.blocked", "Times a feed was paused by backpressure from a partition");
         undrained = telemetry.counter("data.undrained", "Partitions released before all of their batches were sent");
     }
 

@@ -93,7 +93,7 @@ public final class DataGroup implements Group {
         return Optional.ofNullable(running)
                 .map(verticle -> Stream.concat(
                                 verticle.universeWarnings().stream(),
-                                verticle.feedProblem().map(problem -> "A feed does not work: " + problem).stream())
+                                verticle.feedProblem().map(problem -> "A feed is failing: " + problem).stream())
                         .collect(Collectors.joining(System.lineSeparator())))
                 .filter(lines -> !lines.isEmpty());
     }

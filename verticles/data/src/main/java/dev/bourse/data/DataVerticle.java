@@ -119,7 +119,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
             Future<?> acquired = Future.join(List.copyOf(acquiring));
             change = change.transform(before -> acquired)
                     .transform(idle -> replaceFeeds(next))
-                    .onFailure(failure -> LOG.error("cannot change the feeds", failure));
+                    .onFailure(failure -> LOG.error("cannot update the feeds", failure));
         });
     }
 
@@ -128,7 +128,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         context.runOnContext(called -> {
             options = options.with(next);
             instruments.limit(next.addUnknown(), next.max());
-            seed().onFailure(failure -> LOG.error("cannot change the instruments: {}", failure.getMessage()));
+            seed().onFailure(failure -> LOG.error("cannot update the instruments: {}", failure.getMessage()));
         });
     }
 
@@ -201,7 +201,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
             slice.entries().forEach(recovery::take);
             return slice.entries().isEmpty()
                     ? Future.failedFuture("the log of partition " + partition + " has no batches after "
-                            + recovery.read() + ", but its last one is " + recovery.last())
+                            + recovery.read() + ", but its last batch is " + recovery.last())
                     : replay(partition, recovery);
         });
     }
@@ -299,7 +299,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
                 .map(Map.Entry::getKey)
                 .toList();
         if (!fenced.isEmpty()) {
-            return Health.Status.down("another process writes the logs of partitions " + fenced);
+            return Health.Status.down("another process is writing the logs of partitions " + fenced);
         }
         int partitions = batchers.owned().size();
         return partitions > 0

@@ -70,7 +70,7 @@ final class DerivedTickReceiver {
         failPending("has a newer request");
         pending = request;
         if (closed || !request.body().getJsonArray("ticks").stream().allMatch(tick -> offer((JsonArray) tick))) {
-            failPending("has no room for derived ticks");
+            failPending("has no capacity for more derived ticks");
             return;
         }
         batcher.flush(node.clock().nanos());

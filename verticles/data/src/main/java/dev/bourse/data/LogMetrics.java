@@ -22,10 +22,10 @@ final class LogMetrics {
     LogMetrics(Telemetry telemetry) {
         batching = telemetry.hop("data");
         append = telemetry.hop("append");
-        full = telemetry.counter("data.log.full", "Appends refused because the log of a partition was full");
-        retries = telemetry.counter("data.log.retries", "Failed requests to the logs of partitions");
-        fenced = telemetry.counter("data.log.fenced", "Partitions stopped because another process writes their log");
-        lost = telemetry.counter("data.log.gone", "Logs of partitions that were lost with all copies");
+        full = telemetry.counter("data.log.full", "Appends rejected because the partition's log was full");
+        retries = telemetry.counter("data.log.retries", "Failed requests to partition logs");
+        fenced = telemetry.counter("data.log.fenced", "Partitions stopped because another process took over their log");
+        lost = telemetry.counter("data.log.gone", "Partition logs for which every replica was lost");
     }
 
     void appended(TickBatch batch, long nanos) {
@@ -42,13 +42,13 @@ final class LogMetrics {
         long before = retries.count();
         retries.increment();
         if (before % 100 == 0) {
-            LOG.warn("partition {}: request to its log failed, retrying", partition, cause);
+            LOG.warn("partition {}: log request failed, retrying", partition, cause);
         }
     }
 
     /** The event bus still has the address of a stopped sender. This is not retried. */
     void notClosed(int partition, Throwable cause) {
-        LOG.warn("partition {}: removing the address of the stopped sender failed", partition, cause);
+        LOG.warn("partition {}: cannot unregister the stopped sender's address", partition, cause);
     }
 
     /**
@@ -57,7 +57,7 @@ final class LogMetrics {
     void lost(int partition, long known, long after) {
         lost.increment();
         LOG.error(
-                "partition {}: log lost with all copies, ticks after batch {} are missing, continuing with batch {}",
+                "partition {}: every replica of the log was lost, ticks" + " after batch {} are missing, continuing with batch {}",
                 partition,
                 known,
                 after + 1);
@@ -65,6 +65,6 @@ final class LogMetrics {
 
     void fenced(int partition, long epoch, AppendResult answer) {
         fenced.increment();
-        LOG.warn("partition {}: sending in epoch {} stopped, because the log answered {}", partition, epoch, answer);
+        LOG.warn("partition {}: stopped sending in epoch {}, because the log returned {}", partition, epoch, answer);
     }
 }

@@ -43,12 +43,12 @@ final class RejectionFile implements AutoCloseable {
             RotatingLog log = new RotatingLog("rejects", file.get(), FILE_BYTES, KEPT_FILES, options.queue());
             telemetry.gauge(
                     "data.rejects.unwritten",
-                    "Rejected records missing from the file because too many waited or writing failed",
+                    "Rejected records omitted from the rejects file because the queue was full or a write failed",
                     log::dropped);
             return new RejectionFile(log, clock);
         } catch (IOException unwritable) {
             throw new StartFailure(
-                    file.get() + " cannot be written, set another file with --data.rejects.file", unwritable);
+                    file.get() + " cannot be written, choose another file with --data.rejects.file", unwritable);
         }
     }
 

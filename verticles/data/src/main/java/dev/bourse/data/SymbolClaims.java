@@ -38,7 +38,7 @@ final class SymbolClaims {
 
     SymbolClaims(Node node) {
         this.node = node;
-        dropped = node.telemetry().counter("data.contested", "Ticks dropped because another feed has their symbol");
+        dropped = node.telemetry().counter("data.contested", "Ticks dropped because another feed owns their symbol");
     }
 
     /**
@@ -66,7 +66,7 @@ final class SymbolClaims {
         boolean wins = holderRank < 0 || (rank >= 0 && rank < holderRank);
         if (holderRank >= 0 && warned.size() < MAX_WARNINGS && warned.add(instrument)) {
             LOG.warn(
-                    "the feeds {} and {} both have {}. Only the ticks of {} are used, because data.feed names it first",
+                    "feeds {} and {} both provide {}." + " Using only the ticks from {}, because it is listed first in data.feed",
                     holder,
                     feed.name(),
                     symbol(instrument),
@@ -126,7 +126,7 @@ final class SymbolClaims {
                             },
                             false)
                     .onSuccess(saved -> saved.forEach(unsaved::remove))
-                    .onFailure(failure -> LOG.debug("cannot store which feed has which symbol", failure));
+                    .onFailure(failure -> LOG.debug("cannot store the assignment of symbols to feeds", failure));
         }
     }
 

@@ -111,7 +111,7 @@ final class UniverseSeed {
         if (!fixed.isEmpty()) {
             warn(file + ": " + fixed.size() + " existing instruments keep their decimals and steps, such as "
                     + fixed.stream().limit(MAX_EXAMPLES).toList()
-                    + ". To change these, start once with true in the column delisted, which discards their state");
+                    + ". To change these, start once with the delisted column set to true, which discards their state");
         }
     }
 
@@ -146,12 +146,12 @@ final class UniverseSeed {
                 missing.forEach(company -> gone.add(company.symbol()));
             } else if (!missing.isEmpty()) {
                 missing.forEach(company -> kept.put(company.symbol(), company));
-                warn(file + ": keeping " + missing.size() + " instruments that have no line any more, such as "
+                warn(file + ": keeping " + missing.size() + " instruments that are no longer in the file, such as "
                         + missing.stream()
                                 .map(Company::symbol)
                                 .limit(MAX_EXAMPLES)
                                 .toList()
-                        + ". To remove an instrument and its state, give it a line with true in the column delisted");
+                        + ". To remove an instrument and its state, list it with the delisted column set to true");
             }
             return replace(gone, universe.instruments())
                     .compose(symbols -> directory

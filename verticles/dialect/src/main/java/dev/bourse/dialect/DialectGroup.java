@@ -87,7 +87,7 @@ public final class DialectGroup implements Group {
         List<Future<?>> opened = new ArrayList<>(List.of(node.news().follow(server.news()::changed)));
         apis.forEach((name, api) -> opened.add(server.port(name)
                 .onSuccess(port -> LOG.info(
-                        "listening for clients of {} at {}", name, api.address().withPort(port)))));
+                        "listening for {} clients at {}", name, api.address().withPort(port)))));
         return Future.all(opened);
     }
 }

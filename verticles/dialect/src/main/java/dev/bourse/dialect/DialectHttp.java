@@ -34,7 +34,7 @@ public final class DialectHttp {
     /** Fails if a body was too long. */
     public static void requireShort(Buffer body) {
         if (body.length() > MAX_BODY_BYTES) {
-            throw Problem.of(ErrorCode.BODY_TOO_LARGE, "A body can have " + MAX_BODY_BYTES + " bytes");
+            throw Problem.of(ErrorCode.BODY_TOO_LARGE, "The request body must be at most " + MAX_BODY_BYTES + " bytes");
         }
     }
 

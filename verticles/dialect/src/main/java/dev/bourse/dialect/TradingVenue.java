@@ -71,7 +71,7 @@ public final class TradingVenue {
         this.market = market;
         this.clock = clock;
         this.telemetry = telemetry;
-        api = gateway.api().orElseThrow(() -> new IllegalArgumentException("the gateway serves no calls"));
+        api = gateway.api().orElseThrow(() -> new IllegalArgumentException("the gateway is not serving requests"));
     }
 
     public Vertx vertx() {

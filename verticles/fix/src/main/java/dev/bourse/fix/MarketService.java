@@ -66,7 +66,7 @@ final class MarketService implements FixService {
                 () -> new MarketModel(LIMITS, new MarketListener() {}),
                 gateway.marketClock(),
                 2);
-        postponed = telemetry.counter("fix.market.postponed", "rounds of market data that slow FIX clients skipped");
+        postponed = telemetry.counter("fix.market.postponed", "Market data update rounds skipped for slow FIX clients");
     }
 
     @Override
@@ -79,7 +79,7 @@ final class MarketService implements FixService {
         MarketSubscriptions.refuseOtherFields(message);
         Recipient recipient = recipients.computeIfAbsent(client, Recipient::new);
         if (recipient.waiting.size() == MAX_REQUESTS) {
-            throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, MAX_REQUESTS + " requests for market data wait already");
+            throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, MAX_REQUESTS + " market data requests are already pending");
         }
         recipient.waiting.add(new WaitingRequest(message, exchange.model().applied()));
         if (host == null) {

@@ -215,7 +215,7 @@ public final class EmbeddedGateway {
     public Future<JsonArray> events(Principal caller, long after, long nowMillis) {
         return services().call(() -> {
             if (!server.authentication().isValid(caller, nowMillis)) {
-                throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "The session or key has ended");
+                throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "The session or API key is no longer valid");
             }
             EventCursor cursor = new EventCursor(services().accounts().read(caller, Fields.ABSENT), after, true);
             JsonArray events = new JsonArray();

@@ -135,7 +135,7 @@ final class Gateway {
     /** Begins to apply the outputs of the exchange to the model. */
     void follow() {
         Telemetry telemetry = context.telemetry();
-        telemetry.gauge("gateway.outputs.waiting", "outputs that wait to be applied to the model", queue::size);
+        telemetry.gauge("gateway.outputs.waiting", "Outputs waiting to be applied to the model", queue::size);
         exchange.measure(telemetry);
         telemetry.health().ready("outputs", () -> readiness(exchange));
         telemetry.health().live("outputs", this::outputsLiveness);
@@ -166,7 +166,7 @@ final class Gateway {
         }
         return exchange.isCurrent()
                 ? Health.Status.up(applied)
-                : Health.Status.down(applied + ", waiting for outputs from before the start");
+                : Health.Status.down(applied + ", waiting for outputs from before startup");
     }
 
     private Health.Status outputsLiveness() {
@@ -176,7 +176,7 @@ final class Gateway {
     /** A refusal at the start does not count as down, because it already ends the process. */
     static Health.Status exchangeLiveness(ExchangeService exchange) {
         return exchange.failure().isEmpty() || exchange.declared().failed()
-                ? Health.Status.up("follows the exchange")
-                : Health.Status.down("the gateway cannot go on: " + exchange.failure());
+                ? Health.Status.up("following the exchange")
+                : Health.Status.down("the gateway cannot continue: " + exchange.failure());
     }
 }

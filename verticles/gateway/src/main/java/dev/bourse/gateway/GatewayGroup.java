@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class GatewayGroup implements Group {
     /** The prefix of the line that names the file with the first operator's password. */
     public static final String SIGN_IN =
-            "For the console, choose the layout Operate and sign in as operator with the password in ";
+            "To open the console, choose the Operate layout and log in as operator with the password in ";
 
     /** The prefix of the line that says whether the market is real or simulated. */
     public static final String MARKET = "The market is ";
@@ -213,7 +213,7 @@ public final class GatewayGroup implements Group {
         return switch (exchangeKind) {
             case SEQUENCER -> links.forQueries(this::startEventLoop);
             case IN_PROCESS -> {
-                LOG.warn("the exchange runs inside this process without a journal, its data is lost at the end");
+                LOG.warn("the exchange is running in-process without a journal, so its data will be lost on exit");
                 InProcessExchange exchange = new InProcessExchange(clock, STORED_OUTPUTS);
                 yield ExchangeAccess.inProcess(verticle, exchange, exchange, exchange::read, clock);
             }

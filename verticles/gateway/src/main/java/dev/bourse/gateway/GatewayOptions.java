@@ -146,14 +146,13 @@ public record GatewayOptions(
         if (certificate.isPresent() != key.isPresent()) {
             settings.fault(
                     certificate.isPresent() ? "gateway.tls-key" : "gateway.tls-certificate",
-                    "is missing, certificate and key are needed together");
+                    "is missing, the certificate and key must be set together");
         }
         Optional<Tls> tls = certificate.flatMap(file -> key.map(keyFile -> new Tls(file, keyFile)));
         if (tls.isEmpty() && !plain && !local) {
             settings.fault(
                     hostKey,
-                    "'" + host + "' is not loopback, so it needs gateway.tls-certificate and gateway.tls-key, or"
-                            + " gateway.plain=true behind a proxy with TLS");
+                    "'" + host + "' is not a loopback address, so it requires gateway.tls-certificate and" + " gateway.tls-key, or gateway.plain=true behind a TLS-terminating proxy");
         }
         return tls;
     }

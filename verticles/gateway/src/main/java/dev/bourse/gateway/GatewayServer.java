@@ -88,7 +88,7 @@ final class GatewayServer {
             TRADING_CALLS.forEach(call -> calls.guard(
                     call,
                     (request, handler) -> Future.failedFuture(Problem.of(
-                            ErrorCode.NOT_ALLOWED, call.operation() + " needs trading.enabled, which is false"))));
+                            ErrorCode.NOT_ALLOWED, call.operation() + " requires trading.enabled, which is false"))));
         }
         authentication = new Authentication(users.sessions(), users.signatures(), options.services()::principal);
         listeners = new Listeners(gateway, calls, trading.events(), authentication);

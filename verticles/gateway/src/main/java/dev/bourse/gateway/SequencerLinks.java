@@ -115,7 +115,7 @@ final class SequencerLinks {
                 () -> links.stream().allMatch(SequencerLink::isConnected) ? 1 : 0);
         telemetry.gauge(
                 "gateway.exchange.connections",
-                "connections to the exchange opened since the start",
+                "connections to the exchange opened since startup",
                 link::connections);
         telemetry.gauge(
                 "gateway.exchange.reader.changes", "attempts to read the outputs from another node", link::changes);
@@ -123,7 +123,7 @@ final class SequencerLinks {
                 "gateway.outputs.missed", "outputs that were deleted before the gateway had read them", link::missed);
         telemetry.gauge(
                 "gateway.model.seeded",
-                "times that the model was initialized from the state of the exchange",
+                "Times the model was initialized from the exchange's state",
                 link::timesSeeded);
     }
 
@@ -132,6 +132,6 @@ final class SequencerLinks {
     }
 
     private static void warn(Throwable error) {
-        LOG.warn("error on the connection to the exchange", error);
+        LOG.warn("exchange connection error", error);
     }
 }

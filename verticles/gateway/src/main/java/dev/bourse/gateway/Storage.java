@@ -60,7 +60,7 @@ record Storage(Folder folder, boolean isNewSecret, Secret secret, Database datab
             return Folder.open(options.folder());
         } catch (IOException failed) {
             throw new StartFailure(
-                    "the folder " + options.folder() + " cannot be used: " + failed + ". Set another gateway.folder",
+                    "cannot use directory " + options.folder() + ": " + failed + ". Choose another with gateway.folder",
                     failed);
         }
     }

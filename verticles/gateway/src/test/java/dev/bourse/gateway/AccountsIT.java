@@ -180,7 +180,7 @@ class AccountsIT {
         assertThat(gateway.call("PUT", sent, greta, JsonObject.of("content", content))
                         .json()
                         .getString("detail"))
-                .isEqualTo("content has 31 bytes, but the application says 1");
+                .isEqualTo("content has 31 bytes, but the application declares 1");
     }
 
     private static Answer place(String token, JsonObject body) {

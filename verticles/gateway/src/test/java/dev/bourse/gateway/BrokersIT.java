@@ -182,16 +182,16 @@ class BrokersIT {
         assertThat(gateway.call("POST", "/v1/allocations", admin, body.put("account", firm + 1))
                         .json()
                         .encode())
-                .contains("The account " + (firm + 1) + " is no block account");
+                .contains("Account " + (firm + 1) + " is not a block account");
         assertThat(gateway.call("POST", "/v1/allocations", admin, body.put("account", firm + 2))
                         .json()
                         .encode())
-                .contains("The account " + (firm + 2) + " has no sales of ACME left to allocate");
+                .contains("Account " + (firm + 2) + " has no sales of ACME left to allocate");
         block.getJsonArray("accounts").getJsonObject(0).put("block", false);
         assertThat(gateway.call("POST", "/v1/firms/" + firm + "/accounts", operator, block)
                         .json()
                         .encode())
-                .contains("The firm's account 'Block' exists, and is a block account");
+                .contains("The firm's account 'Block' already exists and is a block account");
     }
 
     @Test

@@ -89,7 +89,7 @@ class DemoIT {
                             .json()
                             .getMap())
                     .containsEntry("code", "demo-closed")
-                    .containsEntry("detail", "Only a client on the server's own machine gets a demo account");
+                    .containsEntry("detail", "Demo accounts are only available to clients on the same machine as the server");
             Answer last = demo(gateway, Map.of());
             for (int more = 0; more < 10; more++) {
                 last = demo(gateway, Map.of());

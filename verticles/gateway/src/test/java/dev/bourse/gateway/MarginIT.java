@@ -96,7 +96,7 @@ class MarginIT {
         set("priceBand", JsonObject.of("referencePrice", "40"));
 
         assertThat(detail(withdraw("/v1/withdrawals", sam, "USD", "1"), "insufficient-margin"))
-                .startsWith("amount must leave the account its initial margin");
+                .startsWith("amount must leave enough equity to cover the initial margin");
         JsonObject worst = get(operator, "/v1/margin").getJsonArray("accounts").getJsonObject(0);
         assertThat(worst.getJsonObject("margin")).isEqualTo(margin());
         assertThat(fields(margin(), "state", "equity", "borrowed")).isEqualTo("deficit -2000.000 4000.000");

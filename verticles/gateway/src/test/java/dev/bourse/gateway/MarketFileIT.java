@@ -70,8 +70,8 @@ class MarketFileIT {
         apply(file);
         List<String> audited = audited();
 
-        assertThat(apply(file).summary()).isEqualTo("market.yaml is applied with no change");
-        assertThat(apply(file.replace("500", "'500.0'")).summary()).endsWith("no change");
+        assertThat(apply(file).summary()).isEqualTo("market.yaml was applied with no changes");
+        assertThat(apply(file.replace("500", "'500.0'")).summary()).endsWith("no changes");
         assertThat(audited()).isEqualTo(audited).endsWith("addAsset", "addInstrument", "setLimits", "setPriceBand");
         assertThat(rules("ONCE")).contains("\"takerFeeBps\":10", "\"maxPosition\":\"500\"", "\"bandBps\":null");
     }
@@ -101,8 +101,7 @@ class MarketFileIT {
         expect(200, gateway.call("PUT", "/v1/instruments/KEPT/limits", operator, JsonObject.of("maxPosition", "9")));
 
         assertThat(apply(file("KEPT", "makerFeeBps: 6, takerFeeBps: 10")).notes())
-                .contains("market.yaml:5: instrument KEPT: takerFeeBps stays 8, as an operator has set it. The file has"
-                        + " 10");
+                .contains("market.yaml:5: instrument KEPT: takerFeeBps remains 8, because an operator" + " set it. The file specifies 10");
         assertThat(rules("KEPT")).contains("\"makerFeeBps\":6,\"takerFeeBps\":8", "\"maxPosition\":\"9\"");
 
         apply(file("KEPT", "takerFeeBps: 12"));
@@ -161,7 +160,7 @@ class MarketFileIT {
         assertThat(apply("instruments: []").notes()).singleElement().asString().contains("stay listed", "GONE");
         expect(200, gateway.call("DELETE", "/v1/instruments/GONE", operator, null));
         assertThat(apply(file("GONE", "takerFeeBps: 20")).notes())
-                .contains("market.yaml:5: instrument GONE: is delisted for good, remove it from the file");
+                .contains("market.yaml:5: instrument GONE: is permanently delisted, remove it from the file");
     }
 
     private static String file(String symbol, String rules) {

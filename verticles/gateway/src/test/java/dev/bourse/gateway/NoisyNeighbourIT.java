@@ -205,7 +205,7 @@ class NoisyNeighbourIT {
         }
         Strangers.untilClosed(uploads.getFirst());
         Answer refused = gateway.call("POST", "/v1/user", (String) null, credentials("one-more"));
-        assertThat(refused.json().getString("detail")).startsWith("An address can register 15 users");
+        assertThat(refused.json().getString("detail")).startsWith("At most 15 unverified users can register");
         expect(
                 201,
                 gateway.call(

@@ -196,7 +196,7 @@ class RestoredStoresIT {
                 EmbeddedRedis other = EmbeddedRedis.at(folder.resolve("other"), FreePorts.tcp())
                         .start()) {
             String refusal = refusal(nodes, empty, Map.of());
-            assertThat(refusal).contains("is new, but the exchange has worked with one that has the id");
+            assertThat(refusal).contains("is new, but the exchange expects ID");
 
             try (TestGateway gateway =
                     start(nodes, empty, Map.of("gateway.accept", code(refusal), "redis.url", redis.url()))) {
@@ -208,7 +208,7 @@ class RestoredStoresIT {
             }
 
             assertThat(refusal(nodes, empty, Map.of("gateway.accept", code(refusal), "redis.url", other.url())))
-                    .startsWith("the Redis at ")
+                    .startsWith("the Redis server at ")
                     .contains(" is new, but ");
         }
     }
@@ -222,7 +222,7 @@ class RestoredStoresIT {
             assertThat(ofSecret).contains(secret + " does not exist");
             assertThat(secret).doesNotExist();
             String ofJournal = refusal(nodes, database, Map.of());
-            assertThat(ofJournal).contains(" belongs to exchange ", "but the journal is that of exchange ");
+            assertThat(ofJournal).contains(" belongs to exchange ", "but the journal belongs to exchange ");
 
             String codes = code(ofSecret) + "," + code(ofJournal);
             try (TestGateway gateway =

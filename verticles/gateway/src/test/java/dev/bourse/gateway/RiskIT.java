@@ -62,7 +62,7 @@ class RiskIT {
         assertThat(expect(201, place(ann, market)).json().getString("status")).isEqualTo("new");
         set(MARKET + "/phase", "{\"phase\":\"halted\"}");
         assertThat(place(ann, market).json().getString("detail"))
-                .isEqualTo("The instrument takes no market order while it is halted");
+                .isEqualTo("Market orders are not accepted while the instrument is halted");
         expect(201, place(ann, order("buy", "1.00", "4")));
     }
 

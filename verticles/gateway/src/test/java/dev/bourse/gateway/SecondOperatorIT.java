@@ -137,7 +137,7 @@ class SecondOperatorIT {
         assertThat(ben.approve(anna.propose("PUT", "/v1/users/tom/account", body))
                         .json()
                         .getString("detail"))
-                .isEqualTo("The account " + account + " belongs to tom");
+                .isEqualTo("Account " + account + " belongs to tom");
     }
 
     @Test
@@ -182,7 +182,7 @@ class SecondOperatorIT {
         Answer refused = anna.call("POST", "/v1/deposits", deposit(account, "SUM", "1000.01", 110));
         assertThat(refused.json().getString("detail"))
                 .contains("10000.00 SUM", "9000.00", "1000.01")
-                .endsWith(" needs a second operator. POST /v1/proposals asks for one");
+                .endsWith(" requires approval from a second operator. Propose it with POST /v1/proposals");
         assertThat(refused.json().getString("allowed")).isEqualTo("1000.00");
         assertThat(balance("SUM")).isEqualTo("9000.00");
 
@@ -504,7 +504,7 @@ class SecondOperatorIT {
                 .isEqualTo("100");
 
         expect(200, ben.call("PUT", limits, JsonObject.of("maxPosition", "0")));
-        assertThat(ben.approve(raise).json().getString("detail")).contains("facts were", "\"maxPosition\":\"0\"");
+        assertThat(ben.approve(raise).json().getString("detail")).contains("facts changed from", "\"maxPosition\":\"0\"");
         expect(200, anna.call("PUT", "/v1/instruments/FACT/phase", JsonObject.of("phase", "halted")));
         approved(
                 "POST",

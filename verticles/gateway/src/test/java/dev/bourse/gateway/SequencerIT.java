@@ -72,7 +72,7 @@ class SequencerIT {
             try (GatewayProcess process = GatewayProcess.start(folder.resolve("gateway"), nodes.port);
                     TestGateway gateway = TestGateway.clientOf(folder.resolve("gateway"), process.port())) {
                 assertRestored(gateway, past);
-                assertThat(process.hasLogged("model gateway starts from snapshot"))
+                assertThat(process.hasLogged("model gateway is starting from snapshot"))
                         .isTrue();
             }
         }
@@ -167,7 +167,7 @@ class SequencerIT {
             assertThat(assets.code()).isEqualTo("model-behind");
             assertThat(assets.headers()).containsKey("retry-after");
             assertThat(gateway.telemetry.health().readiness().get("outputs"))
-                    .isEqualTo(Health.Status.down("output 0 applied, waiting for outputs from before the start"));
+                    .isEqualTo(Health.Status.down("output 0 applied, waiting for outputs from before startup"));
         }
     }
 

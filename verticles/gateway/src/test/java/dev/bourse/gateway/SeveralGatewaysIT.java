@@ -154,7 +154,7 @@ class SeveralGatewaysIT {
         Map<String, String> settings = Map.of("database.url", TestDatabase.of(first.folder));
 
         assertThatThrownBy(() -> TestGateway.start(folder.resolve("stranger"), settings))
-                .hasMessageContaining("another secret")
+                .hasMessageContaining("a different gateway secret")
                 .hasMessageContaining("gateway.secret-file");
     }
 

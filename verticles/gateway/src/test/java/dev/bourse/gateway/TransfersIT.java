@@ -247,7 +247,7 @@ class TransfersIT {
                         .json()
                         .getMap())
                 .containsEntry("code", "withdrawals-frozen")
-                .containsEntry("detail", "The withdrawals of the account are frozen until an operator releases them");
+                .containsEntry("detail", "Withdrawals for the account are frozen until an operator releases them");
         assertThat(change(open, "paid", "").code()).isEqualTo("withdrawals-frozen");
         assertThat(gateway.call("PUT", path, olga, JsonObject.of("frozen", false))
                         .code())

@@ -271,7 +271,7 @@ class UserAlertsIT {
             assertThat(first.call("PUT", "/v1/webhook", eve, JsonObject.of("url", url))
                             .json()
                             .getString("detail"))
-                    .isEqualTo("The URL does not lead to a public address");
+                    .isEqualTo("The URL does not resolve to a public address");
         }
         assertThat(first.call("POST", "/v1/webhook/test", eve, null).code()).isEqualTo("no-webhook");
         JsonObject mixed = JsonObject.of("symbol", "ACME", "type", "price", "price", "1", "repeat", true);

@@ -80,7 +80,7 @@ class UsersIT {
                         .json()
                         .getMap())
                 .containsEntry("code", "too-many-preferences")
-                .containsEntry("detail", "Your preferences can have 1024 KiB in all");
+                .containsEntry("detail", "Your preferences are limited to 1024 KiB in total");
         assertThat(gateway.call("PUT", "/v1/preferences/p0", token, JsonObject.of("content", "{"))
                         .field())
                 .isEqualTo("content");

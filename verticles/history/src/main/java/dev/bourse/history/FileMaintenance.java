@@ -35,7 +35,7 @@ final class FileMaintenance {
         this.clock = clock;
         this.conversions = telemetry.counter("history.conversions", "Text files converted to Parquet");
         this.failures = TableRecorder.failures(telemetry);
-        telemetry.gauge("history.parquet.bytes", "Bytes written to Parquet files since the start", files::bytes);
+        telemetry.gauge("history.parquet.bytes", "Bytes written to Parquet files since startup", files::bytes);
     }
 
     /** Starts the timer. */

@@ -195,7 +195,7 @@ final class LogRecorder {
     private void take(int partition, LogSlice slice) {
         LogPosition position = positions[partition];
         if (slice.last() < position.sequence()) {
-            LOG.info("history: the log of partition {} begins again", partition);
+            LOG.info("history: the log of partition {} was reset", partition);
             positions[partition] = LogPosition.RESTARTED;
             return;
         }
@@ -211,7 +211,7 @@ final class LogRecorder {
             }
             lost.add(slice.missing(position.sequence()));
             LOG.error(
-                    "history: partition {}: the analysis has dropped {} batches of {} that were not recorded",
+                    "history: partition {}: the signal pipeline dropped {} batches of {} before they were recorded",
                     partition,
                     slice.missing(position.sequence()),
                     stage.wireName());

@@ -115,8 +115,8 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
 
     private void resume(TableRecorder table, Timelines exchange) {
         OutputPosition stored = OutputPosition.parse(table.position());
-        String both = "history.folder has the " + table.table().wireName() + " of "
-                + stored.timelines().describe() + ", and the nodes have " + exchange.describe();
+        String both = "history.folder contains the " + table.table().wireName() + " of "
+                + stored.timelines().describe() + ", but the nodes are running " + exchange.describe();
         switch (exchange.locate(stored.timelines(), stored.number())) {
             case Timelines.OnHistory _ -> written.put(table, stored.number());
             case Timelines.Abandoned(long fork) -> {
@@ -129,13 +129,13 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
                 }
                 write(new RowBuilder(), table, new OutputPosition(fork, exchange.upTo(fork)));
                 LOG.warn(
-                        "history: a restore has abandoned the {} after output {}",
+                        "history: a restore discarded the {} after output {}",
                         table.table().wireName(),
                         fork);
             }
             case Timelines.Later _ ->
-                throw new IllegalStateException(both + ". Start the nodes of the latest restore, or restore again");
-            case Timelines.Foreign _ -> throw new ExchangeReplacedException(both + ". Use another folder");
+                throw new IllegalStateException(both + ". Start the nodes from the latest restore, or restore again");
+            case Timelines.Foreign _ -> throw new ExchangeReplacedException(both + ". Use another directory");
         }
     }
 

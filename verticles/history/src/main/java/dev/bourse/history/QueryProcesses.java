@@ -46,7 +46,7 @@ final class QueryProcesses implements AutoCloseable {
     /** Runs a query, see {@link QueryProcess#query}. At most {@link #count} may run at a time. */
     Future<JsonObject> query(QueryProcess.User user, String sql, QueryLimits limits) {
         if (closed) {
-            return Future.failedFuture("the history stops");
+            return Future.failedFuture("the history service is shutting down");
         }
         Idle next = idle.pop();
         vertx.cancelTimer(next.timer());

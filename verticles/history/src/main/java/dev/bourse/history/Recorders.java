@@ -50,7 +50,7 @@ final class Recorders {
         try {
             lock = Optional.of(FolderLock.acquire(PrivateFiles.folder(history.path())));
         } catch (FolderLock.InUse used) {
-            throw new StartFailure("history.folder: " + used.getMessage() + ". Stop it, or use another folder", used);
+            throw new StartFailure("history.folder: " + used.getMessage() + ". Stop it, or use another directory", used);
         }
         if (options.exchange()) {
             FollowedOutputs.Source outputs = exchange.get();
@@ -67,7 +67,7 @@ final class Recorders {
             market = Optional.of(recorder);
         }
         Counter lost = node.telemetry()
-                .counter("history.batches.lost", "Batches that the analysis dropped before they were recorded");
+                .counter("history.batches.lost", "Batches that the signal pipeline dropped before they were recorded");
         long created = logsCreated();
         record(Stage.TICKS, node.logs().ticks(), HistoryTable.TICKS, lost, created);
         record(Stage.SIGNALS, node.logs().signals(), HistoryTable.SIGNALS, lost, created);
@@ -123,7 +123,7 @@ final class Recorders {
         node.telemetry()
                 .gauge(
                         "history.lag",
-                        "Batches of the analysis that are not recorded yet",
+                        "Signal pipeline batches waiting to be recorded",
                         recorder::lag,
                         "table",
                         table.wireName());

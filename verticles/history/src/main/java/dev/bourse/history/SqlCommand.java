@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "sql",
         description = {
             "Queries the history of ticks, bars, signals, trades and books.",
-            "The tables are ticks, quotes, splits, bars, signals, trades and books. Each has day and time. Example:",
+            "The tables are ticks, quotes, splits, bars, signals, trades and books." + " Each has day and time columns. Example:",
             "  ./bourse sql \"SELECT symbol, sum(volume) FROM bars WHERE day = current_date GROUP BY symbol\""
         })
 public final class SqlCommand implements Callable<Integer> {
@@ -38,16 +38,16 @@ public final class SqlCommand implements Callable<Integer> {
         PARQUET
     }
 
-    @Parameters(paramLabel = "QUERY", description = "A SELECT statement in the SQL of DuckDB.")
+    @Parameters(paramLabel = "QUERY", description = "A SELECT statement in DuckDB SQL.")
     private String sql = "";
 
     @Option(names = "--format", paramLabel = "FORMAT", description = "table, csv, json or parquet (default: table).")
     private Format format = Format.TABLE;
 
-    @Option(names = "--folder", paramLabel = "FOLDER", description = "Folder of the history (default: data/history).")
+    @Option(names = "--folder", paramLabel = "FOLDER", description = "History directory (default: data/history).")
     private Path folder = Path.of("data", "history");
 
-    @Option(names = "--rows", paramLabel = "N", description = "Most rows of a table (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rows", paramLabel = "N", description = "Maximum rows in table output (default: ${DEFAULT-VALUE}).")
     private long rows = 1_000;
 
     @Override
@@ -57,7 +57,7 @@ public final class SqlCommand implements Callable<Integer> {
         }
         if (!Files.isDirectory(folder)) {
             throw new IllegalArgumentException("there is no history in '" + folder
-                    + "'; './bourse run' records one, and --folder=FOLDER names another");
+                    + "'. Record some with './bourse run', or choose another directory with --folder");
         }
         // Bytes, because Parquet is no text.
         PrintStream out = new PrintStream(new BufferedOutputStream(System.out, 1 << 16), false, StandardCharsets.UTF_8);

@@ -51,7 +51,7 @@ public final class TableRecorder implements Closeable {
 
     /** Counts failures of the disk and of DuckDB. */
     static Counter failures(Telemetry telemetry) {
-        return telemetry.counter("history.failures", "Failed writes, conversions and deletions of the history");
+        return telemetry.counter("history.failures", "Failed history writes, conversions and deletions");
     }
 
     /** The position of the source after the last row. */
@@ -102,7 +102,7 @@ public final class TableRecorder implements Closeable {
             journal.roll();
         } catch (IOException failure) {
             failures.increment();
-            LOG.warn("history: cannot begin a new file of {}, retrying at the next flush", table.wireName(), failure);
+            LOG.warn("history: cannot start a new file for {}, retrying at the next flush", table.wireName(), failure);
         }
     }
 

@@ -33,7 +33,7 @@ final class TradeCandleQueries {
         consumer = node.vertx().eventBus().consumer(TradeCandleRequest.ADDRESS, message -> {
             TradeCandleRequest request = TradeCandleRequest.of(message.body());
             if (request.to() > recordedUntil.getAsLong()) {
-                message.fail(FAILED, "the history does not have the trades of that time yet");
+                message.fail(FAILED, "trades for that period have not been recorded yet");
                 return;
             }
             answers.get(request, () -> node.vertx().executeBlocking(() -> candles.find(request), false))

@@ -465,8 +465,8 @@ class HistoryQueryTest {
         assertRefused("SELECT * FROM read_blob('" + folder + "/snapshots/*')", "disabled");
         assertRefused("COPY (SELECT 1) TO '" + folder + "/x.csv'", "only one SELECT");
         String copy = "WITH w AS (COPY (SELECT 1) TO '" + folder + "/ticks' (FORMAT parquet)) SELECT 1";
-        assertRefused(copy, "nothing in it may write");
-        assertRefused("FROM Query('" + copy.replace("'", "''") + "')", "nothing in it may write");
+        assertRefused(copy, "it must be read-only");
+        assertRefused("FROM Query('" + copy.replace("'", "''") + "')", "it must be read-only");
         assertRefused("SET enable_external_access = true", "only one SELECT");
         assertRefused("SELECT 1; DROP VIEW ticks", "only one SELECT");
         assertRefused("SELECT 1; SELECT 2", "only one SELECT is allowed, not 2");
@@ -481,7 +481,7 @@ class HistoryQueryTest {
         Journal.open(history, HistoryTable.TRADES).close();
         Files.writeString(folder.resolve("journal/trades/columns"), "number BIGINT");
 
-        String reason = "has the columns (number BIGINT), and this version needs (number BIGINT, match";
+        String reason = "has columns (number BIGINT), but this version requires (number BIGINT, match";
         assertThatThrownBy(() -> query("FROM trades")).hasMessageContaining(reason);
         assertThatThrownBy(() -> Journal.open(history, HistoryTable.TRADES)).hasMessageContaining(reason);
     }

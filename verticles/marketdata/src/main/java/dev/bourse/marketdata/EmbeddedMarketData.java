@@ -119,7 +119,7 @@ public final class EmbeddedMarketData extends VerticleBase {
             }
         };
         if (reader.failure().isPresent() || !reader.ask(publishing, next, done::fail)) {
-            done.fail(Problem.of(ErrorCode.UNAVAILABLE, "Market data does not follow the exchange"));
+            done.fail(Problem.of(ErrorCode.UNAVAILABLE, "Market data is not in sync with the exchange"));
         }
     }
 

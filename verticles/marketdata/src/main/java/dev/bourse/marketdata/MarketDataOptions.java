@@ -95,7 +95,7 @@ public record MarketDataOptions(
     private static List<String> depthKeys(Settings settings) {
         List<String> keys = settings.list("marketdata.depth-keys", List.of());
         if (!keys.stream().allMatch(key -> key.matches(SHA_256))) {
-            settings.fault("marketdata.depth-keys", "each key must be a SHA-256 of 64 hexadecimal digits");
+            settings.fault("marketdata.depth-keys", "each key must be a SHA-256 hash of 64 hexadecimal digits");
             return List.of();
         }
         return keys;

@@ -140,7 +140,7 @@ final class MarketDataServer {
         streamEndpoint = new StreamEndpoint(sessions, lookup, entitlements, clock);
         telemetry.gauge("marketdata.requests.refused", "requests rejected by the rate limit", rateLimits::refused);
         telemetry.gauge(
-                "marketdata.conflated", "updates of books and candles skipped for slow clients", sessions::conflations);
+                "marketdata.conflated", "Order book and candle updates skipped for slow clients", sessions::conflations);
     }
 
     /** Changes the limit of requests per second of each party. Thread-safe. */
@@ -200,7 +200,7 @@ final class MarketDataServer {
         ContractRouter.Service queries =
                 ContractRouter.sharing(new FairPool("queries", waiting), MarketDataServer::party, api);
         ContractRouter.Service candles = ContractRouter.sharing(
-                new FairPool("queries of candles", HISTORY, waiting), MarketDataServer::party, queries);
+                new FairPool("Candle queries", HISTORY, waiting), MarketDataServer::party, queries);
         return (operation, context) -> (operation.equals("candles") ? candles : queries).answer(operation, context);
     }
 

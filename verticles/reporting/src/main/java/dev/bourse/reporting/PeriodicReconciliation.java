@@ -51,11 +51,11 @@ final class PeriodicReconciliation {
                 this::differences);
         telemetry.gauge(
                 "reporting.reconciliation.missing",
-                "outputs that the reports lacked in the last reconciliation",
+                "Outputs missing from the reports in the last reconciliation",
                 this::missing);
         telemetry.gauge(
                 "reporting.reconciliation.overdue.seconds",
-                "time since a reconciliation should have been completed, 0 if another process writes",
+                "How long reconciliation is overdue, or 0 if another process is the writer",
                 this::overdueSeconds);
     }
 
@@ -84,7 +84,7 @@ final class PeriodicReconciliation {
             comparison
                     .get()
                     .onSuccess(this::take)
-                    .onFailure(failure -> LOG.info("the reconciliation is postponed: {}", failure.getMessage()))
+                    .onFailure(failure -> LOG.info("reconciliation postponed: {}", failure.getMessage()))
                     .onComplete(done -> running = false);
         }
     }
@@ -92,13 +92,12 @@ final class PeriodicReconciliation {
     private void take(Reconciliation.Result result) {
         if (!result.table().rows().isEmpty()) {
             LOG.error(
-                    "{} balances of the reports differ from those of the exchange after output {}. 'bourse report"
-                            + " reconciliation' lists them",
+                    "{} balances differ between the reports and the exchange after output {}." + " 'bourse report reconciliation' lists them",
                     result.table().rows().size(),
                     result.output());
         }
         if (result.missing() > missing) {
-            LOG.error("the reports lack {} outputs of the exchange, see the table reporting.gaps", result.missing());
+            LOG.error("the reports are missing {} exchange outputs, see the reporting.gaps table", result.missing());
         }
         differences = result.table().rows().size();
         missing = result.missing();

@@ -173,7 +173,7 @@ public final class ReportingGroup extends ServiceGroup {
         telemetry.gauge("reporting.failures", "failed writes to the database", writer::failures);
         telemetry.gauge(
                 "reporting.lag.seconds",
-                "age of the last output in the database, 0 if no further output waits",
+                "Age of the last output in the database, or 0 if no outputs are pending",
                 () -> lag(reader, writer, clock));
         // A process that waits to replace the writer can answer requests.
         telemetry

@@ -87,21 +87,21 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
     protected long resume(Timelines exchange) {
         StoredState stored = writer.stored();
         if (!isCurrent(stored)) {
-            throw new IllegalStateException("the reports are loaded again");
+            throw new IllegalStateException("the reports are being reloaded");
         }
-        String both = "the database has the reports of " + stored.timelines().describe() + ", and the nodes have "
+        String both = "the database contains reports for " + stored.timelines().describe() + ", but the nodes are running "
                 + exchange.describe();
         switch (exchange.locate(stored.timelines(), stored.output())) {
             case Timelines.OnHistory _ -> start.stored = stored;
             case Timelines.Abandoned(long fork) -> {
                 writer.rewind(new Rewind(stored, fork, stateBefore(stored, fork)));
-                throw new IllegalStateException("a restore has abandoned outputs " + (fork + 1) + " to "
-                        + stored.output() + ", whose rows are being moved to the table reporting.abandoned");
+                throw new IllegalStateException("a restore discarded outputs " + (fork + 1) + " to "
+                        + stored.output() + ", whose rows are being moved to the reporting.abandoned table");
             }
             case Timelines.Later _ ->
-                throw new IllegalStateException(both + ". Start the nodes of the latest restore, or restore again");
+                throw new IllegalStateException(both + ". Start the nodes from the latest restore, or restore again");
             case Timelines.Foreign _ ->
-                throw new ExchangeReplacedException(both + ". Use another database, or drop the schema reporting");
+                throw new ExchangeReplacedException(both + ". Use another database, or drop the reporting schema");
         }
         return stored.output();
     }
@@ -133,8 +133,8 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
             return state;
         } catch (OutputsPurgedException none) {
             throw new IllegalStateException(
-                    "the reports must go back to output " + fork + " after a restore, and " + none.getMessage()
-                            + ". Give the nodes their archive with exchange.archive",
+                    "the reports must be rolled back to output " + fork + " after a restore, but " + none.getMessage()
+                            + ". Set exchange.archive on the nodes",
                     none);
         }
     }
@@ -153,8 +153,8 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
     @Override
     protected void apply(long output, DirectBuffer buffer, int offset, int length) {
         if (current != null && current.isContradictedBy(buffer, offset, length)) {
-            throw new ExchangeReplacedException("the database has the reports of another exchange: output " + output
-                    + " differs. Use another database, or drop the schema reporting");
+            throw new ExchangeReplacedException("the database contains reports for another exchange: output " + output
+                    + " differs. Use another database, or drop the reporting schema");
         }
         super.apply(output, buffer, offset, length);
     }

@@ -183,7 +183,7 @@ class RestoredReportsIT {
         }
         exchange.archive(false).trade(200).purge();
         try (Running waiting = new Running(exchange, 0)) {
-            await().until(() -> waiting.failure().contains("waits for output"));
+            await().until(() -> waiting.failure().contains("is waiting for output"));
             exchange.archive(true);
             waiting.awaitAll();
         }

@@ -310,7 +310,7 @@ public final class SimulatedExchange implements FlowCommands {
     private static final class Refusals extends OutputObserver {
         @Override
         public void onRejected(RejectedDecoder event) {
-            throw new IllegalArgumentException("the exchange refuses the market of the flow: " + event.reason());
+            throw new IllegalArgumentException("the exchange rejected the simulated market's setup: " + event.reason());
         }
     }
 }

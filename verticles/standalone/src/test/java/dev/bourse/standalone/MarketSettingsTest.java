@@ -111,8 +111,8 @@ class MarketSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        --participants.seed=7     | participants.seed: is not allowed, because a recording is played
-        --participants.stocks=7   | participants.stocks: is not allowed, because a recording is played
+        --participants.seed=7     | participants.seed: is not allowed, because a recording replaces
+        --participants.stocks=7   | participants.stocks: is not allowed, because a recording replaces
         --participants.symbols=NO | participants.replay:
         --calendar=us-equities    | calendar: must be continuous with a recording
         --trading.enabled=false   | participants.replay: is not allowed, because trading.enabled is false

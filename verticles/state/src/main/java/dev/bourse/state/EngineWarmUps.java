@@ -59,7 +59,7 @@ final class EngineWarmUps {
             return series;
         });
         truncated.forEach((input, count) -> LOG.warn(
-                "state: partition {}: {} starts from the bars in memory for {} instruments, whose history is missing",
+                "state: partition {}: warming up {} from in-memory bars for {} instruments whose history is missing",
                 partition.partition(),
                 input.name(),
                 count));

@@ -235,7 +235,7 @@ final class StateCheckpointer {
         assert sequence <= confirmed : "the log drops only ticks that both checkpoints include";
         trimming = ticks.trim(partition, sequence)
                 .onFailure(failure ->
-                        LOG.warn("state: partition {}: log not trimmed, retrying later", partition, failure));
+                        LOG.warn("state: partition {}: cannot trim the log, retrying later", partition, failure));
     }
 
     private void failed(Throwable failure, String what, Runnable retry) {

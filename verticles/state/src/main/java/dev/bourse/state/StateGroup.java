@@ -62,7 +62,7 @@ public final class StateGroup implements Group {
         node.instruments().onChange((change, universe) -> owned.changed(change));
         node.telemetry().gauge("state.partitions", "Partitions that this process owns", owned.verticles::size);
         node.telemetry().gauge("state.caught.up", "Partitions whose states are up to date", owned::upToDate);
-        node.telemetry().gauge("state.lag", "Batches of ticks that are not applied yet", owned::lag);
+        node.telemetry().gauge("state.lag", "Tick batches waiting to be applied", owned::lag);
         node.telemetry().health().ready("state", owned::status);
         owned.context.runOnContext(own -> owned.derived.addMissing());
         settings.follow(
@@ -169,7 +169,7 @@ public final class StateGroup implements Group {
                     return Future.succeededFuture();
                 }
                 LOG.info(
-                        "state: partition {}: rewinding to batch {}, the last that classification has",
+                        "state: partition {}: rewinding to batch {}, the last one that classification received",
                         partition,
                         applied);
                 metrics.rewound();
@@ -223,8 +223,8 @@ public final class StateGroup implements Group {
                     .sorted()
                     .toList();
             if (logged && !incomplete.isEmpty()) {
-                return Health.Status.down("the states of partitions " + incomplete
-                        + " are wrong, because ticks were lost with all of their copies");
+                return Health.Status.down("the states in partitions " + incomplete
+                        + " are incorrect, because every replica of some ticks was lost");
             }
             long ready = upToDate();
             String reason = ready + " of " + epochs.size() + " partitions are up to date";

@@ -34,9 +34,9 @@ final class StateMetrics {
             outcomes[outcome.ordinal()] = telemetry.counter(
                     "state.ticks", "Ticks by outcome", "outcome", outcome.name().toLowerCase(Locale.ROOT));
         }
-        unknown = telemetry.counter("state.ticks.unknown", "Dropped ticks of unknown instruments");
+        unknown = telemetry.counter("state.ticks.unknown", "Ticks dropped because the instrument is unknown");
         missing =
-                telemetry.counter("state.ticks.missing", "Ticks that never arrived, by gaps in their sequence numbers");
+                telemetry.counter("state.ticks.missing", "Missing ticks, detected from sequence gaps");
         sent = telemetry.counter("state.sent", "States sent to classification");
         derivedDropped = telemetry.counter(
                 "state.derived.dropped", "Intervals that a partition dropped before the derived topics had used them");
@@ -45,10 +45,10 @@ final class StateMetrics {
         checkpoints = telemetry.counter("state.checkpoints", "Stored checkpoints");
         checkpointBytes = telemetry.counter("state.checkpoint.bytes", "Bytes of stored checkpoints");
         unreadable = telemetry.counter("state.checkpoints.refused", "Checkpoints that could not be read");
-        rewinds = telemetry.counter("state.rewinds", "Restarts of a partition from an older checkpoint");
+        rewinds = telemetry.counter("state.rewinds", "Partition restarts from an older checkpoint");
         failedRewinds = telemetry.counter(
                 "state.rewinds.impossible", "Rewinds that failed because ticks or checkpoints were gone");
-        replayed = telemetry.counter("state.replayed", "Batches of ticks read from the log");
+        replayed = telemetry.counter("state.replayed", "Tick batches read from the log");
         fenced = telemetry.counter("state.fenced", "Partitions stopped because another process owned them");
         checkpoint = telemetry.hop("state.checkpoint");
         failover = telemetry.hop("failover.state");

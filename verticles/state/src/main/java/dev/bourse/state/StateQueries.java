@@ -133,7 +133,7 @@ final class StateQueries {
         if (names.size() > BarInput.MAX_REQUESTED) {
             throw new Rejection(
                     400,
-                    "inputs: the engines name " + names.size() + " indicators and windows of bars, but the limit is "
+                    "inputs: the engines request " + names.size() + " indicators and bar windows, but the limit is "
                             + BarInput.MAX_REQUESTED);
         }
         return names.stream()
@@ -233,7 +233,7 @@ final class StateQueries {
     private InstrumentState state(JsonObject query) {
         Integer id = query.getInteger("instrument");
         if (id == null) {
-            throw new Rejection(400, "instrument must be the id of an instrument, but is missing");
+            throw new Rejection(400, "instrument must be an instrument ID, but is missing");
         }
         return partition
                 .find(id)

@@ -47,8 +47,7 @@ class StateLossIT {
                                     .health()
                                     .readiness()
                                     .getOrDefault("state", Health.Status.up("there is no such check")),
-                            equalTo(Health.Status.down("the states of partitions [3] are wrong,"
-                                    + " because ticks were lost with all of their copies")));
+                            equalTo(Health.Status.down("the states in partitions [3] are incorrect, because every replica of some" + " ticks was lost")));
             assertThat(alone.telemetry().scrape()).contains("bourse_batches_lost_total{stage=\"ticks\"");
         }
     }

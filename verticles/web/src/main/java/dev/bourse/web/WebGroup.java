@@ -85,7 +85,7 @@ public final class WebGroup implements Group {
                 .onSuccess(deployed -> {
                     port = server.port();
                     address = "http://" + options.address().withPort(port) + "/";
-                    LOG.info("browsers are served at {}", address);
+                    LOG.info("serving the web UI at {}", address);
                 });
     }
 
@@ -102,7 +102,7 @@ public final class WebGroup implements Group {
     private Future<?> store(Node node, Settings settings) {
         Optional<DatabaseOptions> database = DatabaseOptions.ifSet(settings, name());
         if (database.isEmpty()) {
-            LOG.info("chat and news are in no backup, because web.database-url is not set");
+            LOG.info("chat and news will not be backed up, because web.database-url is not set");
             return Future.succeededFuture();
         }
         return node.vertx()

@@ -265,11 +265,11 @@ public final class WebServer extends VerticleBase {
                         "web.conflated",
                         "states replaced by newer ones before browsers were updated",
                         updates::conflated);
-        node.telemetry().gauge("web.unknown", "states of unknown instruments", updates::unknownInstruments);
+        node.telemetry().gauge("web.unknown", "States received for unknown instruments", updates::unknownInstruments);
         node.telemetry()
                 .gauge(
                         "web.signals.unlisted",
-                        "signals of unknown instruments dropped, because too many were waiting",
+                        "Signals for unknown instruments dropped because the queue was full",
                         signals::unknownDropped);
     }
 

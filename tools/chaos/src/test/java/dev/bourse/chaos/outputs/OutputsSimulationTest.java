@@ -75,7 +75,7 @@ class OutputsSimulationTest {
                 .contains(
                         "report ahead of its entry",
                         "message recovered",
-                        "session lost: another process has taken the session",
+                        "session lost: another process has taken over the session",
                         "session goes on after a restore",
                         "session is exact");
     }

@@ -225,7 +225,7 @@ class AnalyseCommandTest {
                 "--columns cost=3|with the roles [time, date, symbol,",
                 "--columns price=px|there is no column 'px' for price. The columns are timestamp, symbol, price, size",
                 "--partitions 0|partitions must be from 1 to 4096, but is '0'",
-                "--set state.lookbacks=50|needs the lookback 20, and the states have [50], add it to state.lookbacks",
+                "--set state.lookbacks=50|requires lookback 20, but only [50] are computed. Add it to state.lookbacks",
                 "--set state.lateness=5|state.lateness: must be a time"
             })
     void anInvalidOptionIsReportedWithTheAllowedValues(String option, String message) throws IOException {

@@ -258,7 +258,7 @@ class BacktestCommandIT {
                 ticks + " --set classification.python-timeout=20ms --out " + out + " --engines range," + engine,
                 text);
 
-        assertThat(text.toString()).contains("it hangs on ", "while suspended");
+        assertThat(text.toString()).contains("it hung on ", "while suspended");
         assertThat(out.resolve("signals.csv"))
                 .hasSameTextualContentAs(
                         run(new AnalyseCommand(), ticks, "--engines range").resolve("signals.csv"));

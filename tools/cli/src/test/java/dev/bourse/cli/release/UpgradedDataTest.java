@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradedDataTest {
     private static final Path STORED = StoredRelease.ROOT.resolve("tools/cli/src/test/upgrades");
     private static final StoredRelease OLD = new StoredRelease(STORED.resolve("0.2.0"));
-    private static final String NEEDS_OLD_RELEASE = "only release 0.3.0 replays";
+    private static final String NEEDS_OLD_RELEASE = "only release 0.3.0 can replay";
     private static final long OUTPUT_OF_VERSION_2 = 400;
     private static final long LAST_OUTPUT = 1_513;
     private static final int SEGMENT_BYTES = 64 << 20;

@@ -77,7 +77,7 @@ class RealRecordingsTest {
             """;
 
     private static final String NO_SCORE =
-            "No score, because the files have no trades of the venue that could test the matching.";
+            "No score, because the files contain no venue trades to compare the matching against.";
 
     @TempDir
     Path folder;
@@ -120,8 +120,7 @@ class RealRecordingsTest {
 
         assertThat(replayBitstamp(UsTrades.shared("orders/bitstamp-2026/orders.csv.gz"), trades))
                 .as("the recording lacks some deletions and changes of price")
-                .isEqualTo("Matching reproduced 281 of the venue's 284 trades. Played without a test: 2."
-                        + " Other trades: 1.");
+                .isEqualTo("Matching reproduced 281 of the venue's 284 trades. Replayed but not" + " scored: 2. Other trades: 1.");
     }
 
     /** Compares the trades that matching makes with their list, and returns the score. */
@@ -158,7 +157,7 @@ class RealRecordingsTest {
 
         assertThat(replayBinance(file, Files.readString(file), 1))
                 .as("the first of the five trades is older than the book")
-                .isEqualTo(NO_SCORE + " Played without a test: 4.");
+                .isEqualTo(NO_SCORE + " Replayed but not scored: 4.");
     }
 
     @Test
@@ -168,7 +167,7 @@ class RealRecordingsTest {
         try (InputStream content = new GZIPInputStream(Files.newInputStream(file))) {
             // A fault would last, and each comparison takes a millisecond.
             assertThat(replayBinance(file, new String(content.readAllBytes(), StandardCharsets.UTF_8), 10))
-                    .isEqualTo(NO_SCORE + " Played without a test: 9,756.");
+                    .isEqualTo(NO_SCORE + " Replayed but not scored: 9,756.");
         }
     }
 

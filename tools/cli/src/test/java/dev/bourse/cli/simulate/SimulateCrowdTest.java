@@ -105,7 +105,7 @@ class SimulateCrowdTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         --days 0           | --days must be from 1 to 10000, but is 0
         --start 6.1.2025   | --start must be a date
-        --symbols ACME     | --symbols: the market has no stock ACME, it has AERO01
+        --symbols ACME     | --symbols: the market has no stock ACME, expected one of AERO01
         --calendar moon    | a readable file, but is 'moon'
         --scenario no.yaml | the scenario no.yaml does not exist
         """)

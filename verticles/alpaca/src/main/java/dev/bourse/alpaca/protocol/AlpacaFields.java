@@ -108,7 +108,7 @@ public final class AlpacaFields {
 
     /** A JSON list of texts, or texts with commas between them. Empty if it is absent. */
     public List<String> list(String name) {
-        return read(name, "a list of texts", value -> switch (value) {
+        return read(name, "a list of strings", value -> switch (value) {
                     case String text ->
                         Optional.of(Stream.of(text.split(",", -1))
                                 .map(String::strip)
@@ -163,7 +163,7 @@ public final class AlpacaFields {
      * @param zone of a date, which stands for its first moment, and of a time without an offset
      */
     public Optional<Instant> time(String name, ZoneId zone) {
-        return read(name, "a date, or a time of RFC 3339", value -> instant(value.toString(), zone));
+        return read(name, "a date or an RFC 3339 timestamp", value -> instant(value.toString(), zone));
     }
 
     /** An optional date. A time stands for its date in UTC. */

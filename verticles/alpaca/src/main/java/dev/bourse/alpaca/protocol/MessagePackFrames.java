@@ -120,7 +120,7 @@ final class MessagePackFrames implements FrameCodec {
     private static String text(MessageUnpacker unpacker, int frameBytes) throws IOException {
         int length = unpacker.unpackRawStringHeader();
         if (length > frameBytes) {
-            throw new MessagePackException("a text is longer than its frame");
+            throw new MessagePackException("a string is longer than its frame");
         }
         return new String(unpacker.readPayload(length), StandardCharsets.UTF_8);
     }

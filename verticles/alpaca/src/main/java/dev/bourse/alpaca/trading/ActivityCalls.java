@@ -84,6 +84,6 @@ final class ActivityCalls {
         return AlpacaIds.parse(token.substring(token.lastIndexOf(':') + 1))
                 .map(id -> AccountLedger.place(id.number(), id.version()))
                 .orElseThrow(() -> AlpacaError.invalid(
-                        "invalid page_token: it must be the id of an activity, but is '" + token + "'"));
+                        "invalid page_token: it must be the ID of an activity, but is '" + token + "'"));
     }
 }

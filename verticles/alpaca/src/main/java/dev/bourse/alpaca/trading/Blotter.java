@@ -66,7 +66,7 @@ final class Blotter {
     <T> Future<T> inTurn(Supplier<Future<T>> task) {
         if (waiting >= MAX_WAITING) {
             return Future.failedFuture(
-                    AlpacaError.tooManyRequests().because(MAX_WAITING + " requests are not answered yet"));
+                    AlpacaError.tooManyRequests().because(MAX_WAITING + " requests are still pending"));
         }
         return enqueue(task);
     }

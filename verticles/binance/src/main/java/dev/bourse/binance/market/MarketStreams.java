@@ -76,7 +76,7 @@ public final class MarketStreams {
         }
         String[] parts = name.split("@", 2);
         if (parts.length == 1 || !parts[0].equals(parts[0].toLowerCase(Locale.ROOT))) {
-            throw BinanceError.unsupported("The name of a stream is a symbol in lower case, @ and a kind");
+            throw BinanceError.unsupported("A stream name consists of a lowercase symbol, @ and the stream type");
         }
         int id = venue.instrument(parts[0].toUpperCase(Locale.ROOT)).id();
         String kind = parts[1];
@@ -120,7 +120,7 @@ public final class MarketStreams {
                 String window = kind.substring("ticker_".length());
                 yield ticker(window + "Ticker", window, TickerForm.WINDOW);
             }
-            default -> throw BinanceError.unsupported("Bourse has no stream of the kind '" + kind + "'");
+            default -> throw BinanceError.unsupported("Bourse does not support the stream type '" + kind + "'");
         };
     }
 

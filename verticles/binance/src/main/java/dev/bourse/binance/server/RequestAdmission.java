@@ -143,7 +143,7 @@ public final class RequestAdmission {
     }
 
     private static Counter count(Telemetry telemetry, String outcome) {
-        return telemetry.counter("binance.requests", "requests of the API for Binance's clients", "outcome", outcome);
+        return telemetry.counter("binance.requests", "Requests to the Binance-compatible API", "outcome", outcome);
     }
 
     /** One request, from its arrival to its answer. */
@@ -298,7 +298,7 @@ public final class RequestAdmission {
         private void useOnce(RequestSignature signature) {
             if (!caller.useOnce(signature.bytes(), signature.untilMillis())) {
                 throw BinanceError.badSignature()
-                        .because("The request came before. Give each its own timestamp or newClientOrderId");
+                        .because("Duplicate request. Give each request a unique timestamp or newClientOrderId");
             }
         }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamSocket extends DialectSocket implements MarketBroadcast.Subscriber {
     private static final int MAX_STREAMS = 1_024;
     private static final short TRY_AGAIN_LATER = 1013;
-    private static final String SHARE_USED = "an address can have " + StreamShares.MAX_STREAMS + " streams";
+    private static final String SHARE_USED = "an IP address can have at most " + StreamShares.MAX_STREAMS + " streams";
 
     private final Runnable admitMessage;
     private final MarketBroadcast broadcast;
@@ -129,7 +129,7 @@ final class StreamSocket extends DialectSocket implements MarketBroadcast.Subscr
 
     private void subscribe(List<String> names) {
         if (Stream.concat(streams.stream(), names.stream()).distinct().count() > MAX_STREAMS) {
-            throw invalid("a connection can have " + MAX_STREAMS + " streams");
+            throw invalid("a connection can have at most " + MAX_STREAMS + " streams");
         }
         try {
             broadcast.check(ListenKeys.marketStreams(names));

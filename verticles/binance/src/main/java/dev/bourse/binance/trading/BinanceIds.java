@@ -68,7 +68,7 @@ public final class BinanceIds {
     static Optional<String> readNew(BinanceParameters parameters, String name) {
         Optional<String> id = read(parameters, name);
         if (id.filter(GENERATED.asMatchPredicate()).isPresent()) {
-            throw BinanceError.invalid(name).because("Ids of the form " + PREFIX + "NUMBER are reserved");
+            throw BinanceError.invalid(name).because("IDs of the form " + PREFIX + "NUMBER are reserved");
         }
         return id;
     }

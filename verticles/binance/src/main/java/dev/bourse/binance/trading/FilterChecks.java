@@ -106,7 +106,7 @@ public final class FilterChecks {
         filters.maxAmends().ifPresent(max -> {
             if (amends(account, order) >= max) {
                 throw BinanceError.of(-2038, "Filter failure: MAX_NUM_ORDER_AMENDS")
-                        .because("An order can be amended " + max + " times");
+                        .because("An order can be amended at most " + max + " times");
             }
         });
     }

@@ -146,7 +146,7 @@ public final class OrderOperations {
             }
             if (!newId.orElse(leg.clientId()).equals(leg.clientId())) {
                 throw BinanceError.invalid("newClientOrderId")
-                        .because("The order keeps its id " + leg.clientId())
+                        .because("The order keeps its ID " + leg.clientId())
                         .lacking("another newClientOrderId");
             }
             FilterChecks.checkAmend(filters, account, directory.legs(account).of(leg.order()), quantity);

@@ -304,7 +304,7 @@ final class OrderTranslation {
                 .map(leg -> BinanceIds.readNew(parameters, leg + "ClientOrderId"))
                 .toList();
         if (legIds.stream().anyMatch(Optional::isPresent) && Set.copyOf(legIds).size() == 1) {
-            throw BinanceError.rejected("Duplicate order sent.").because("Each leg needs a client id of its own");
+            throw BinanceError.rejected("Duplicate order sent.").because("Each leg must have a unique client order ID");
         }
         BinanceIds.readNew(parameters, idName)
                 .or(() -> legIds.stream().flatMap(Optional::stream).findFirst())

@@ -53,6 +53,6 @@ public final class StateView {
 
     /** What the engine sees besides this state. Only a {@link MarketEngine} may call this. */
     public MarketContext market() {
-        return Objects.requireNonNull(market, "only a MarketEngine sees the market");
+        return Objects.requireNonNull(market, "only a MarketEngine can access the market");
     }
 }

@@ -76,10 +76,10 @@ public final class ModelEvaluator implements BatchEngine {
     }
 
     private void checkReason(String signalClass, String template) {
-        String reason = "the reason of '" + signalClass + "' ";
+        String reason = "the reason for '" + signalClass + "' ";
         if (!classes().contains(signalClass)) {
             throw new IllegalArgumentException(
-                    reason + "belongs to no class, expected one of " + String.join(", ", classes()));
+                    reason + "does not match any class, expected one of " + String.join(", ", classes()));
         }
         if (template.length() > SignalReason.MAX_TEMPLATE) {
             throw new IllegalArgumentException(reason + "must have at most " + SignalReason.MAX_TEMPLATE
@@ -93,7 +93,7 @@ public final class ModelEvaluator implements BatchEngine {
         for (String input : SignalReason.inputsOf(template)) {
             if (!named.contains(input)) {
                 throw new IllegalArgumentException(
-                        reason + "names {" + input + "}, expected one of " + String.join(", ", named));
+                        reason + "refers to {" + input + "}, expected one of " + String.join(", ", named));
             }
         }
     }
@@ -136,12 +136,12 @@ public final class ModelEvaluator implements BatchEngine {
         bind(layout, List.of());
         if (!model.readsBars() && inputs.stream().anyMatch(ModelInput::isWindow)) {
             throw new IllegalArgumentException(
-                    "the inputs " + model.inputs() + " are not allowed, only a program in Python can read bars");
+                    "the inputs " + model.inputs() + " are not allowed, only a Python engine can read bars");
         }
         int requested = barInputs(layout).size();
         if (requested > BarInput.MAX_REQUESTED) {
-            throw new IllegalArgumentException("the inputs must name at most " + BarInput.MAX_REQUESTED
-                    + " indicators and windows of bars, but name " + requested);
+            throw new IllegalArgumentException("the inputs must include at most " + BarInput.MAX_REQUESTED
+                    + " indicators and bar windows, but include " + requested);
         }
     }
 

@@ -30,7 +30,7 @@ public final class OnnxFormat implements ModelFormat {
                 throw unsuitable;
             }
         } catch (OrtException unreadable) {
-            throw new IllegalArgumentException("it is no ONNX model: " + unreadable.getMessage(), unreadable);
+            throw new IllegalArgumentException("not a valid ONNX model: " + unreadable.getMessage(), unreadable);
         }
     }
 }

@@ -56,11 +56,11 @@ final class OnnxModel implements Model {
         }
         if (model.classes.size() < 2) {
             throw new IllegalArgumentException(
-                    "the property 'classes' is missing, expected two or more names with commas between them");
+                    "the property 'classes' is missing, expected two or more comma-separated names");
         }
         if (model.labels.isEmpty() && model.scores.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no output has classes or scores, expected a tensor of whole numbers, texts or 32-bit floats");
+                    "no output contains classes or scores, expected a tensor of integers, strings or 32-bit floats");
         }
         return model;
     }
@@ -150,11 +150,11 @@ final class OnnxModel implements Model {
             found[row] = switch (labelled) {
                 case long[] numbers -> Math.clamp(numbers[row], -1, classes.size());
                 case String[] names -> classes.indexOf(names[row]);
-                default -> throw new IllegalStateException("the output with the classes has more than one dimension");
+                default -> throw new IllegalStateException("the class output has more than one dimension");
             };
             if (found[row] < 0 || found[row] >= classes.size()) {
                 throw new IllegalStateException(
-                        "the model gave a class that is not in its property 'classes', " + String.join(", ", classes));
+                        "the model returned a class that is not in its 'classes' property, " + String.join(", ", classes));
             }
         }
     }

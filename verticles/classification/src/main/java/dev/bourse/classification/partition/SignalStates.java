@@ -118,6 +118,6 @@ public final class SignalStates {
             }
             row = row + 1 == states.size() ? 0 : row + 1;
         } while (row != from);
-        throw new IllegalArgumentException(states + " has not caused " + signal);
+        throw new IllegalArgumentException(states + " did not trigger " + signal);
     }
 }

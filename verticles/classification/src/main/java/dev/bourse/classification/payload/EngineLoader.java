@@ -112,7 +112,7 @@ public final class EngineLoader {
         String checksum = HexFormat.of().formatHex(digest.digest());
         if (payload.sha256().isPresent()
                 && !checksum.equals(payload.sha256().get().toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("engine '" + id + "': " + payload.origin() + " has the sha-256 "
+            throw new IllegalArgumentException("engine '" + id + "': " + payload.origin() + " has SHA-256 "
                     + checksum + ", expected " + payload.sha256().get());
         }
         return new Loaded(engine, checksum);
@@ -129,7 +129,7 @@ public final class EngineLoader {
     /** @throws IllegalArgumentException if the id belongs to a Java engine */
     public void requireUnused(String id) {
         if (knows(id)) {
-            throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");
+            throw new IllegalArgumentException("the ID '" + id + "' belongs to a Java engine, choose another one");
         }
     }
 }

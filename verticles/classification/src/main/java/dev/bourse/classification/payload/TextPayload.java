@@ -90,7 +90,7 @@ public final class TextPayload {
         String name = string(text, 0, space);
         check(name, "version".equals(name));
         if (defaults.put(name, string(text, space + 1, length).strip()) != null) {
-            throw fault("names '" + name + "' again");
+            throw fault("sets '" + name + "' more than once");
         }
     }
 
@@ -113,7 +113,7 @@ public final class TextPayload {
         }
         System.arraycopy(text, from, text, 0, end - from);
         if (!symbols.put(text, end - from, index)) {
-            throw fault("names the symbol '" + string(text, 0, end - from) + "' again");
+            throw fault("lists symbol '" + string(text, 0, end - from) + "' more than once");
         }
     }
 
@@ -133,7 +133,7 @@ public final class TextPayload {
 
     private void check(String name, boolean alwaysAllowed) {
         if (!alwaysAllowed && !known.contains(name)) {
-            throw fault("names '" + name + "', expected one of " + String.join(", ", known));
+            throw fault("has unknown parameter '" + name + "', expected one of " + String.join(", ", known));
         }
     }
 

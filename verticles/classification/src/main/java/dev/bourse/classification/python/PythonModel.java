@@ -74,8 +74,8 @@ public final class PythonModel implements Model {
     public static PythonModel open(String engine, Path file, PythonOptions options, Runnable restarted) {
         if (!options.allowed()) {
             throw new IllegalArgumentException(
-                    "it is a program, and this process runs none from Redis, start it with --" + PythonOptions.ALLOWED
-                            + "=true if you trust all users of Redis");
+                    "this process does not run Python code from Redis. Start it with --" + PythonOptions.ALLOWED
+                            + "=true if you trust everyone with access to Redis");
         }
         try {
             if (Files.size(file) > MAX_SOURCE_BYTES) {
@@ -197,7 +197,7 @@ public final class PythonModel implements Model {
             }
         }
         if (hangs) {
-            throw new UnresponsiveException("it hangs on " + rows.symbol(row) + ": " + failure);
+            throw new UnresponsiveException("it hung on " + rows.symbol(row) + ": " + failure);
         }
         if (++consecutiveCrashes >= MAX_CRASHES) {
             throw new UnresponsiveException("it crashed on " + MAX_CRASHES + " states in a row: " + failure);

@@ -48,9 +48,9 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = 1,
         modelTransformer = CommandSettings.class,
         description = {
-            "Stores engines for all processes: a scan, Python, ONNX or parameters.",
-            "It uses the Redis server that './bourse run' has started in this folder.",
-            "After the command, --redis.url=URL names another."
+            "Manages engines across the cluster: scans, Python, ONNX or parameter files.",
+            "By default, it uses the Redis server that './bourse run' started in this directory.",
+            "To use another server, add --redis.url=URL after the command."
         })
 public final class EngineCommand implements Runnable {
 
@@ -82,7 +82,7 @@ public final class EngineCommand implements Runnable {
         Optional<RedisAddress> named = RedisAddress.fromCommand(settings);
         CommandSettings.requireValid(settings);
         RedisAddress address = named.orElseThrow(() -> new StartFailure(
-                "redis.url: is not set, name the Redis of the cluster, or use the folder of './bourse run'"));
+                "redis.url: is not set. Set it to the cluster's Redis URL, or" + " run this command in the same directory as './bourse run'"));
         Logging.muteConnections();
         Vertx vertx = Vertx.vertx();
         RedisLink redis = RedisLink.open(vertx, address, TIMEOUT, opened -> Future.succeededFuture());
@@ -96,10 +96,10 @@ public final class EngineCommand implements Runnable {
         }
     }
 
-    @Command(name = "put", description = "Stores a scan, a program (.py), a model or parameters as the new version.")
+    @Command(name = "put", description = "Deploys a scan, Python file, model or parameter file as a new version.")
     void put(
-            @Parameters(paramLabel = "ID", description = "The name of the engine.") String id,
-            @Parameters(paramLabel = "FILE", description = "Its payload, or a scan in quotes.") String payload)
+            @Parameters(paramLabel = "ID", description = "The engine ID.") String id,
+            @Parameters(paramLabel = "FILE", description = "The payload file, or a quoted scan expression.") String payload)
             throws IOException {
         EngineRegistry.requireValidId(id);
         Optional<String> scan = PayloadLoader.scanOf(payload);
@@ -109,7 +109,7 @@ public final class EngineCommand implements Runnable {
         }
         Path file = Path.of(payload);
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + " is no file with a payload, check its name");
+            throw new IllegalArgumentException(file + " is not a payload file, check the path");
         }
         if (Files.size(file) == 0) {
             throw new IllegalArgumentException(file + " must contain a payload, but is empty");
@@ -206,7 +206,7 @@ public final class EngineCommand implements Runnable {
         });
     }
 
-    @Command(name = "list", description = "Shows the engines and where they run.")
+    @Command(name = "list", description = "Lists the engines and where they run.")
     void list() {
         try (Connection connection = connect()) {
             Map<String, RegistryEntry> entries = join(connection.registry().list());
@@ -219,12 +219,12 @@ public final class EngineCommand implements Runnable {
                             id,
                             entry.current().name(),
                             size(entry.current()),
-                            reports.getOrDefault(id, "no process has it yet")));
+                            reports.getOrDefault(id, "not loaded by any process yet")));
         }
     }
 
-    @Command(name = "info", description = "Shows the versions of an engine.")
-    void info(@Parameters(paramLabel = "ID", description = "The name of the engine.") String id) {
+    @Command(name = "info", description = "Lists an engine's versions.")
+    void info(@Parameters(paramLabel = "ID", description = "The engine ID.") String id) {
         try (Connection connection = connect()) {
             RegistryEntry entry = join(connection.registry().list()).get(id);
             if (entry == null) {
@@ -234,7 +234,7 @@ public final class EngineCommand implements Runnable {
             print("current ", entry.current());
             entry.previous().ifPresent(previous -> print("previous", previous));
             out().println("status    "
-                    + join(connection.registry().reports()).getOrDefault(id, "no process has it yet"));
+                    + join(connection.registry().reports()).getOrDefault(id, "not loaded by any process yet"));
         }
     }
 
@@ -246,7 +246,7 @@ public final class EngineCommand implements Runnable {
     }
 
     @Command(name = "resume", description = "Restarts a suspended engine.")
-    void resume(@Parameters(paramLabel = "ID", description = "The name of the engine.") String id) {
+    void resume(@Parameters(paramLabel = "ID", description = "The engine ID.") String id) {
         try (Connection connection = connect()) {
             if (!join(connection.registry().resume(id, Clock.SYSTEM.millis()))) {
                 throw unknown(id);
@@ -256,13 +256,13 @@ public final class EngineCommand implements Runnable {
     }
 
     @Command(name = "remove", description = "Removes an engine.")
-    void remove(@Parameters(paramLabel = "ID", description = "The name of the engine.") String id) {
+    void remove(@Parameters(paramLabel = "ID", description = "The engine ID.") String id) {
         try (Connection connection = connect()) {
             if (!join(connection.registry().remove(id))) {
                 throw unknown(id);
             }
         }
-        out().println("engine '" + id + "' is removed");
+        out().println("engine '" + id + "' was removed");
     }
 
     private PrintWriter out() {

@@ -78,8 +78,7 @@ public final class EngineRegistry {
     /** @throws IllegalArgumentException if an engine cannot have this id */
     static void requireValidId(String id) {
         if (!id.matches("[a-z][a-z0-9-]{0,31}")) {
-            throw new IllegalArgumentException("the id must be up to 32 lowercase letters, digits and hyphens,"
-                    + " starting with a letter, but is '" + id + "'");
+            throw new IllegalArgumentException("the ID must be up to 32 lowercase letters, digits" + " and hyphens, starting with a letter, but is '" + id + "'");
         }
     }
 
@@ -221,8 +220,8 @@ public final class EngineRegistry {
         if (!(failure instanceof ErrorType error && error.is("OOM"))) {
             return Future.failedFuture(failure);
         }
-        Future<T> full = Future.failedFuture(new IllegalStateException("Redis has no memory for " + version + " of "
-                + version.bytes() + " bytes. Raise its maxmemory or remove an engine. Nothing has changed"));
+        Future<T> full = Future.failedFuture(new IllegalStateException("Redis does not have enough memory for " + version + " ("
+                + version.bytes() + " bytes). Raise maxmemory or remove an engine. Nothing was changed"));
         return list().compose(entries -> isUsed(entries, version)
                 ? full
                 : call(Request.cmd(Command.UNLINK, key(version))).transform(freed -> full));
@@ -257,8 +256,8 @@ public final class EngineRegistry {
             Buffer bytes = chunk == null ? Buffer.buffer() : chunk.toBuffer();
             if (bytes.length() != Math.min(CHUNK_BYTES, version.bytes() - offset)) {
                 return Future.failedFuture(
-                        new IllegalArgumentException("the payload of " + version + " is damaged in Redis: chunk "
-                                + field + " has " + bytes.length() + " bytes, store it again"));
+                        new IllegalArgumentException("the payload of " + version + " is corrupt in Redis: chunk "
+                                + field + " has " + bytes.length() + " bytes. Deploy it again"));
             }
             return target.write(bytes).compose(written -> read(version, offset + bytes.length(), target));
         });

@@ -123,8 +123,8 @@ public final class PayloadFolder {
     private Path finish(Path part, EngineVersion version) throws IOException {
         String found = sha256(part);
         if (!found.equals(version.sha256())) {
-            throw new IllegalArgumentException("the payload of " + version + " is damaged in Redis: it has the sha-256 "
-                    + found + ", expected " + version.sha256() + ", store it again");
+            throw new IllegalArgumentException("the payload of " + version + " is corrupt in Redis: its SHA-256 is "
+                    + found + ", expected " + version.sha256() + ". Deploy it again");
         }
         return AtomicFiles.rename(part, file(version));
     }

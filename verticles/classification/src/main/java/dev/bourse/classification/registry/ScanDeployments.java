@@ -50,7 +50,7 @@ public record ScanDeployments(
     private Future<DeployScan.Answer> store(
             String id, ScanModel scan, @Nullable RegistryEntry existing, boolean replace) {
         if (existing != null && !replace && !existing.current().sha256().equals(scan.sha256())) {
-            return reject("replace", "The engine '" + id + "' already exists. Choose another id, or set replace");
+            return reject("replace", "Engine '" + id + "' already exists. Choose another ID, or set replace");
         }
         return registry.put(id, scan, Clock.SYSTEM.millis()).map(new DeployScan.Answer(scan.version(), "", ""));
     }

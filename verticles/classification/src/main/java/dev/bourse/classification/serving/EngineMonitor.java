@@ -84,7 +84,7 @@ public final class EngineMonitor {
             String[] tags = {"engine", engine, "version", version};
             telemetry.gauge(
                     "classification.engine",
-                    "1 if this process runs the version of an engine",
+                    "1 if this process is running the engine version",
                     () -> read(any -> 1),
                     tags);
             telemetry.gauge(

@@ -121,14 +121,14 @@ public final class EngineServer implements PartitionOwner {
         node.telemetry()
                 .gauge(
                         "classification.registry.loaded",
-                        "Versions of engines of the registry that this process has loaded",
+                        "Engine versions that this process has loaded from the registry",
                         () -> engines.values().stream()
                                 .filter(served -> served.engine.succeeded())
                                 .count());
         node.telemetry()
                 .gauge(
                         "classification.registry.loading",
-                        "Percentage of a payload that has arrived for an engine that is being loaded, 100 without one",
+                        "Download progress of an engine payload in percent, or 100 if no download is in progress",
                         () -> engines.values().stream()
                                 .filter(Served::isLoading)
                                 .mapToInt(served -> served.percent)
@@ -165,7 +165,7 @@ public final class EngineServer implements PartitionOwner {
         tickNanos = now;
         engines.forEach((version, served) -> {
             if (!served.isLoading() && now - served.usedNanos > UNUSED_NANOS) {
-                LOG.info("classification: freeing {}, which is not used any more", version);
+                LOG.info("classification: unloading {}, which is no longer in use", version);
                 engines.remove(version);
                 served.watched.hide();
                 close(served);
@@ -288,7 +288,7 @@ public final class EngineServer implements PartitionOwner {
         // A request without states only asks whether the engine is ready.
         boolean hasStates = request.batch().size() > request.market();
         if (hasStates && node.clock().monotonicNanos() - arrivedNanos > MAX_WAIT_NANOS) {
-            throw new TimeoutException("the engines of " + node.name() + " are overloaded");
+            throw new TimeoutException("the engines on " + node.name() + " are overloaded");
         }
         served.running.put(Thread.currentThread(), awakeNanos.get());
         try {
@@ -314,7 +314,7 @@ public final class EngineServer implements PartitionOwner {
                 .compose(file -> node.vertx().executeBlocking(() -> loader.load(version.engine(), file), false))
                 .map(engine -> {
                     LOG.info(
-                            "classification: loaded {} of {} bytes in {} ms",
+                            "classification: loaded {} ({} bytes) in {} ms",
                             version,
                             version.bytes(),
                             TimeUnit.NANOSECONDS.toMillis(node.clock().monotonicNanos() - started));
@@ -328,7 +328,7 @@ public final class EngineServer implements PartitionOwner {
                 .onFailure(failure -> {
                     served.status.blockedBy(String.valueOf(failure.getMessage()));
                     served.refusedNanos = node.clock().monotonicNanos();
-                    LOG.error("classification: {} is refused, earlier versions stay: {}", version, failure.toString());
+                    LOG.error("classification: rejected {}, keeping earlier versions: {}", version, failure.toString());
                 });
         return served;
     }
@@ -347,7 +347,7 @@ public final class EngineServer implements PartitionOwner {
             served.reported = status;
             registry.report(version, status).onFailure(failure -> {
                 served.reported = "";
-                LOG.debug("the status of {} is not in Redis", version, failure);
+                LOG.debug("cannot store the status of {} in Redis", version, failure);
             });
         }
     }

@@ -240,7 +240,7 @@ class Engine:
             raise ValueError(f"RESTING must be one of {self.classes}, but is {self.resting!r}")
         if not isinstance(self.reasons, dict) or not all(
                 isinstance(each, str) for pair in self.reasons.items() for each in pair):
-            raise ValueError(f"REASONS must be a dict from classes to texts, but is {self.reasons!r}")
+            raise ValueError(f"REASONS must be a dict from classes to strings, but is {self.reasons!r}")
         for name in [*self.classes, self.version]:
             if not NAME.fullmatch(name):
                 raise ValueError(f"a class or version must match {NAME.pattern}, but is {name!r}")
@@ -301,7 +301,7 @@ class Engine:
 def texts(module, name):
     value = getattr(module, name, [])
     if not isinstance(value, (list, tuple)) or not all(isinstance(each, str) for each in value):
-        raise ValueError(f"{name} must be a list of texts, but is {value!r}")
+        raise ValueError(f"{name} must be a list of strings, but is {value!r}")
     return list(value)
 
 

@@ -95,7 +95,7 @@ class BatchEngineTest {
         assertThatThrownBy(() -> engine.evaluate(request(engine), status))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("the input 'lastt' must be phase, an indicator")
-                .hasMessageContaining("the columns of the states, sequence, time, last,");
+                .hasMessageContaining("the state columns, sequence, time, last,");
     }
 
     @Test

@@ -45,7 +45,7 @@ class OnnxFormatTest {
         assertThatThrownBy(() -> new OnnxFormat().open(file))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
-                        "the property 'classes' is missing, expected two or more names with commas between" + " them");
+                        "the property 'classes' is missing, expected two or more comma-separated names");
     }
 
     @Test
@@ -55,6 +55,6 @@ class OnnxFormatTest {
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
         assertThatThrownBy(() -> new OnnxFormat().open(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("it is no ONNX model: ");
+                .hasMessageStartingWith("not a valid ONNX model: ");
     }
 }

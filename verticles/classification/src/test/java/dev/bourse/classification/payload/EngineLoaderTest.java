@@ -46,7 +46,7 @@ class EngineLoaderTest {
         PayloadSource source = text("lookback 20\n", Optional.of(EMPTY_SHA256));
         assertThatThrownBy(() -> LOADER.load(List.of("range"), source))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("has the sha-256 ")
+                .hasMessageContaining("has SHA-256 ")
                 .hasMessageContaining("expected " + EMPTY_SHA256);
     }
 
@@ -69,7 +69,7 @@ class EngineLoaderTest {
             value = {
                 "lookback|line 1 has no value",
                 "lookback 1|lookback must be a whole number from 2 to 10000, but is '1'",
-                "depth 5|line 1 names 'depth', expected one of",
+                "depth 5|line 1 has unknown parameter 'depth', expected one of",
                 "symbol AAPL lookback|line 1 has 'lookback', expected name=value",
                 "symbol AAPL|line 1 is not 'symbol NAME name=value ...'",
                 "symbol AAPL lookback=x|lookback must be a whole number from 2 to 10000, but is 'x'"
@@ -84,7 +84,7 @@ class EngineLoaderTest {
     void duplicateSymbolsAndOverlongLinesAreRejected() {
         String twice = "symbol A lookback=5\nsymbol A lookback=6\n";
         assertThatThrownBy(() -> LOADER.load(List.of("range"), text(twice, Optional.empty())))
-                .hasMessageContaining("line 2 names the symbol 'A' again");
+                .hasMessageContaining("line 2 lists symbol 'A' more than once");
         assertThatThrownBy(() -> LOADER.load(List.of("range"), text("x".repeat(5_000), Optional.empty())))
                 .hasMessageContaining("is longer than the limit of 4096 bytes");
     }
@@ -99,7 +99,7 @@ class EngineLoaderTest {
         long held = used() - before;
         assertThat(held).isLessThan(bytes);
         assertThatThrownBy(() -> engine.require(new StateLayout(List.of(20))))
-                .hasMessageContaining("engine 'range' needs the lookback 50");
+                .hasMessageContaining("engine 'range' requires lookback 50");
         assertThat(engine.id()).isEqualTo(RangeEngine.ID);
     }
 

@@ -68,7 +68,7 @@ class PythonModelIT {
 
             assertThat(model.properties()).containsEntry("reason.UP", "Above {limit}");
             assertThatThrownBy(() -> new ModelEvaluator("trend", model, () -> Universe.EMPTY, calendar))
-                    .hasMessage("the reason of 'UP' names {limit}, expected one of last");
+                    .hasMessage("the reason for 'UP' refers to {limit}, expected one of last");
         }
     }
 
@@ -167,7 +167,7 @@ class PythonModelIT {
         try (Model model = open(impatient, "def classify(state): signal.pause()")) {
             assertThatThrownBy(() -> ONE_STATE.classifiedBy(model))
                     .isInstanceOf(UnresponsiveException.class)
-                    .hasMessageStartingWith("it hangs on ACME: the Python process did not respond within 20 ms");
+                    .hasMessageStartingWith("it hung on ACME: the Python process did not respond within 20 ms");
         }
     }
 

@@ -88,7 +88,7 @@ class EngineRegistryIT {
         Payload third = new Payload(3);
         first.put().await();
         refused.put().await();
-        registry.report(refused.version, EngineRegistry.REFUSED + "it needs the lookback 50")
+        registry.report(refused.version, EngineRegistry.REFUSED + "it requires lookback 50")
                 .await();
         third.put().await();
 
@@ -158,8 +158,8 @@ class EngineRegistryIT {
         redis.send(Request.cmd(Command.CONFIG, "SET", "maxmemory", "9mb")).await();
 
         assertThatThrownBy(() -> new Payload(2).put().await())
-                .hasMessageStartingWith("Redis has no memory for trend version 2")
-                .hasMessageEndingWith("Raise its maxmemory or remove an engine. Nothing has changed");
+                .hasMessageStartingWith("Redis does not have enough memory for trend version 2")
+                .hasMessageEndingWith("Raise maxmemory or remove an engine. Nothing was changed");
 
         assertThat(current()).isEqualTo(first.version);
         assertThat(keys()).containsExactlyInAnyOrder("engines", first.key());
@@ -183,8 +183,8 @@ class EngineRegistryIT {
         assertThatThrownBy(
                         () -> other.get(payload.version, registry, done -> {}).await())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is damaged in Redis: it has the sha-256 ")
-                .hasMessageEndingWith("expected " + payload.version.sha256() + ", store it again");
+                .hasMessageContaining("is corrupt in Redis: its SHA-256 is ")
+                .hasMessageEndingWith("expected " + payload.version.sha256() + ". Deploy it again");
 
         payload.put().await();
         assertThat(Files.readAllBytes(

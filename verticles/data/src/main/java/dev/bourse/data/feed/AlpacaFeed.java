@@ -67,7 +67,7 @@ public final class AlpacaFeed implements Feed {
         if (symbols.size() > VenueFeed.MAX_MARKETS || !symbols.stream().allMatch(SYMBOL.asMatchPredicate())) {
             settings.fault(
                     Feeds.SETTING,
-                    "must name 1 to %s stocks, such as alpaca:AAPL,MSFT, but is 'alpaca:%s'"
+                    "must list 1 to %s stocks, such as alpaca:AAPL,MSFT, but is 'alpaca:%s'"
                             .formatted(VenueFeed.MAX_MARKETS, String.join(",", symbols)));
         }
         if (!options.socket().matches(".*/(iex|sip)")) {
@@ -80,7 +80,7 @@ public final class AlpacaFeed implements Feed {
     private String credential(Settings settings, String key, String variable) {
         String value = settings.secret(key).orElseGet(() -> Objects.toString(System.getenv(variable), ""));
         if (!symbols.isEmpty() && !value.matches("[!-~]+")) {
-            settings.fault(key, "or the environment variable " + variable + " must be set, to a text without spaces");
+            settings.fault(key, "or the environment variable " + variable + " must be set to a string without spaces");
         }
         return value;
     }
@@ -247,7 +247,7 @@ public final class AlpacaFeed implements Feed {
         /** The process is not ready while Alpaca refuses it, as with a wrong key or a second connection. */
         @Override
         public void lost(String reason, long pauseMillis) {
-            LOG.warn("{}: {}, connecting again in {} ms", NAME, reason, pauseMillis);
+            LOG.warn("{}: {}, reconnecting in {} ms", NAME, reason, pauseMillis);
             metrics.reconnects().increment();
             failure = subscribed ? Optional.empty() : Optional.of(NAME + ": subscribing failed: " + reason);
             subscribed = false;
@@ -292,7 +292,7 @@ public final class AlpacaFeed implements Feed {
             LOG.warn("{} {}: request failed: {}", NAME, symbol, VenueClient.reason(answer.cause()));
             if (sequence.requestFailed()) {
                 LOG.warn(
-                        "{} {}: the trades since {} cannot be fetched, continuing without them",
+                        "{} {}: cannot backfill trades since {}, continuing without them",
                         NAME,
                         symbol,
                         Instant.EPOCH.plusNanos(sequence.place().time()));

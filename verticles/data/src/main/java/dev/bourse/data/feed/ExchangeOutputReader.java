@@ -120,7 +120,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     protected long resume(Timelines ofExchange) {
         ExchangePosition after = seek.after();
         Timelines.Place place = ofExchange.locate(after.timelines(), after.output());
-        String both = "the analysis has the trades of " + after.timelines().describe() + ", and the nodes have "
+        String both = "the signal pipeline has processed trades from " + after.timelines().describe() + ", but the nodes are running "
                 + ofExchange.describe();
         if (place instanceof Timelines.Foreign) {
             throw new ExchangeReplacedException(both);

@@ -61,7 +61,7 @@ public final class FileFeed implements Feed {
         Optional<String> own = settings.text("data.file.path");
         path = Feeds.file(settings).orElseGet(() -> Path.of(own.orElse("")));
         if (path.toString().isEmpty() || !Files.isReadable(path)) {
-            settings.fault("data.file.path", "'" + path + "' is not a readable file or folder");
+            settings.fault("data.file.path", "'" + path + "' is not a readable file or directory");
         }
         try {
             speed = ReplayPace.parse(settings.text("data.file.speed", "1x"));

@@ -190,8 +190,8 @@ final class FileReplay {
     private void fail(Throwable cause) {
         if (!done) {
             done = true;
-            failure = "replay of the file failed: " + cause.getMessage();
-            LOG.error("replay of the file failed: {}", cause.getMessage(), cause);
+            failure = "file replay failed: " + cause.getMessage();
+            LOG.error("file replay failed: {}", cause.getMessage(), cause);
         }
     }
 }

@@ -64,14 +64,14 @@ final class HttpTickRequest {
             request.response().putHeader("www-authenticate", "Bearer");
             refuse(
                     ErrorCode.INVALID_TOKEN,
-                    "wrong vendor or token, send them in the headers " + VENDOR + " and Authorization");
+                    "invalid vendor or token, send them in the " + VENDOR + " and Authorization headers");
             return;
         }
         Optional<Vendor> vendor = feed.vendors().of(name);
         if (vendor.isEmpty()) {
             refuse(
                     ErrorCode.INVALID_PARAMETER,
-                    VENDOR + " must be 1 to 32 letters, digits and . _ -, for at most 1000 vendors");
+                    VENDOR + " must be 1 to 32 letters, digits and . _ -, and at most 1000 vendors are allowed");
             return;
         }
         connection.usedBy(Party.of(name));
@@ -87,11 +87,11 @@ final class HttpTickRequest {
                 .onSuccess(bytes -> take(vendor, new NdjsonBody(records, vendor, bytes)))
                 .onFailure(cause -> {
                     if (cause instanceof LimitedBody.TooLarge) {
-                        refuse(ErrorCode.BODY_TOO_LARGE, cause.getMessage() + ", send fewer ticks at once");
+                        refuse(ErrorCode.BODY_TOO_LARGE, cause.getMessage() + ", send fewer ticks per request");
                     } else if (!request.response().closed()) {
                         refuse(
                                 ErrorCode.UNAVAILABLE,
-                                "last sequence of the vendor not available, send all lines again");
+                                "the vendor's last sequence number is unavailable, resend all lines");
                     }
                 });
     }
@@ -133,14 +133,14 @@ final class HttpTickRequest {
                         response,
                         problem(
                                         ErrorCode.PARTLY_ACCEPTED,
-                                        "send the lines after the first " + body.lines() + " again later")
+                                        "resend the lines after the first " + body.lines() + " later")
                                 .mergeIn(answer(body)));
             case UNSAFE ->
                 later(
                         response,
                         problem(
                                 ErrorCode.UNAVAILABLE,
-                                "some of these lines may be lost, send all of them again later"));
+                                "some of these lines may have been lost, resend all of them later"));
         }
     }
 

@@ -14,7 +14,7 @@ final class LimitedBody {
         private static final long serialVersionUID = 1;
 
         TooLarge(long limit) {
-            super("the body has more than " + limit + " bytes", null, false, false);
+            super("the body exceeds " + limit + " bytes", null, false, false);
         }
     }
 

@@ -156,7 +156,7 @@ abstract class LiveFeed implements Feed {
                 acknowledge(vendor);
                 storeProgress(vendor);
             } else {
-                LOG.warn("vendor {}: storing its last sequence failed, retrying", vendor.name(), raised.cause());
+                LOG.warn("vendor {}: cannot store the last sequence number, retrying", vendor.name(), raised.cause());
                 context().node().vertx().setTimer(storePauses.nextMillis(), again -> storeProgress(vendor));
             }
         });

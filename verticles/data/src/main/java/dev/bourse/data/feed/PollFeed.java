@@ -204,7 +204,7 @@ public final class PollFeed extends LiveFeed {
             return Future.succeededFuture(new byte[0]);
         }
         if (response.statusCode() != 200) {
-            return Future.failedFuture("the vendor answered with status " + response.statusCode());
+            return Future.failedFuture("the vendor responded with status " + response.statusCode());
         }
         return LimitedBody.of(response, limits.bodyBytes()).onSuccess(body -> {
             entityTag = response.getHeader("etag");

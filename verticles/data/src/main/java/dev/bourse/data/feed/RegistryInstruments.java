@@ -110,7 +110,7 @@ public final class RegistryInstruments implements InstrumentDirectory {
                 .map(symbol -> draft(symbol, VendorFields.DECIMALS, VendorFields.DECIMALS))
                 .toList();
         return drafts.isEmpty()
-                ? Future.failedFuture(new NoSuchElementException("no symbol may be added"))
+                ? Future.failedFuture(new NoSuchElementException("no symbols can be added"))
                 : registry.addAll(drafts).onFailure(cause -> addFailed(drafts.getFirst(), cause));
     }
 

@@ -83,7 +83,7 @@ final class TcpConnection implements TcpAnswers {
         if (unfinished && now - lineMillis > lineLimit) {
             end("ERROR line_timeout a line must end within " + lineLimit + " ms");
         } else if (now - receivedMillis > idleLimit) {
-            end("ERROR idle_timeout no data for " + idleLimit + " ms, send PING to keep the connection");
+            end("ERROR idle_timeout no data for " + idleLimit + " ms, send PING to keep the connection alive");
         }
     }
 
@@ -149,7 +149,7 @@ final class TcpConnection implements TcpAnswers {
                     session.welcome();
                     proceed(true);
                 })
-                .onFailure(unknown -> end("ERROR vendor your last sequence is not available, connect again"));
+                .onFailure(unknown -> end("ERROR vendor your last sequence number is unavailable, please reconnect"));
     }
 
     private void pauseReading() {

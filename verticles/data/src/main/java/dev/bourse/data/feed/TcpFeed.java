@@ -110,7 +110,7 @@ public final class TcpFeed extends LiveFeed {
     void greeted(Vendor vendor, TcpConnection connection) {
         TcpConnection before = byVendor.put(vendor.name(), connection);
         if (before != null && before != connection) {
-            before.end("ERROR replaced this vendor has connected again");
+            before.end("ERROR replaced this vendor has opened a new connection");
         }
     }
 
@@ -145,10 +145,10 @@ public final class TcpFeed extends LiveFeed {
             connections.stream()
                     .filter(open -> !byVendor.containsValue(open))
                     .findFirst()
-                    .ifPresent(oldest -> oldest.end("ERROR connections a newer connection needs the place"));
+                    .ifPresent(oldest -> oldest.end("ERROR connections closed to make room for a newer connection"));
         }
         if (handler == null || connections.size() >= limits.connections()) {
-            socket.end(Buffer.buffer("ERROR connections the limit of " + limits.connections() + " is reached\n"));
+            socket.end(Buffer.buffer("ERROR connections the limit of " + limits.connections() + " has been reached\n"));
             return;
         }
         connections.add(new TcpConnection(this, socket, handler));

@@ -71,7 +71,7 @@ final class TickForwarder {
         this.forwarded = node.telemetry()
                 .counter("data.forward.ticks", "Ticks forwarded to the owner of their partition", "feed", feed);
         this.retries = node.telemetry()
-                .counter("data.forward.retries", "Messages with forwarded ticks that were sent again", "feed", feed);
+                .counter("data.forward.retries", "Forwarded tick messages that were resent", "feed", feed);
     }
 
     /** Event bus address at which the owner of a partition accepts ticks of this feed. */

@@ -152,7 +152,7 @@ final class VenueClient {
         return node.vertx()
                 .timer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNanos)))
                 .compose(due -> node.clock().monotonicMillis() < bannedUntilMillis
-                        ? Future.failedFuture("the venue allows no requests until "
+                        ? Future.failedFuture("rate limited by the venue until "
                                 + Instant.ofEpochMilli(node.clock().millis()
                                         + bannedUntilMillis
                                         - node.clock().monotonicMillis()))

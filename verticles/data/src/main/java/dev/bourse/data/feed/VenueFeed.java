@@ -71,7 +71,7 @@ final class VenueFeed implements Feed {
         if (symbols.size() > MAX_MARKETS || !symbols.stream().allMatch(SYMBOL.asMatchPredicate())) {
             settings.fault(
                     Feeds.SETTING,
-                    "must name 1 to %s symbols with + between them, such as %s:%s, but is '%s:%s'"
+                    "must list 1 to %s symbols separated by +, such as %s:%s, but is '%s:%s'"
                             .formatted(
                                     MAX_MARKETS, name(), venue.profile().example(), name(), String.join("+", symbols)));
         }
@@ -170,7 +170,7 @@ final class VenueFeed implements Feed {
                     if (stopped) {
                         return;
                     }
-                    String failure = "%s %s: looking up the market failed: %s"
+                    String failure = "%s %s: market lookup failed: %s"
                             .formatted(name(), symbol, VenueClient.reason(cause));
                     long pause = pauses.nextMillis();
                     failures.put(symbol, failure);

@@ -7,9 +7,9 @@ import dev.bourse.platform.telemetry.Telemetry;
 record VenueMetrics(Counter reconnects, Counter recovered, Counter missed) {
     static VenueMetrics of(Telemetry telemetry, String venue) {
         return new VenueMetrics(
-                telemetry.counter("venue.reconnects", "Connections to a venue that failed or ended", "venue", venue),
+                telemetry.counter("venue.reconnects", "Venue connections that failed or were closed", "venue", venue),
                 telemetry.counter(
-                        "venue.trades.recovered", "Missing trades that were fetched from a venue", "venue", venue),
-                telemetry.counter("venue.trades.missed", "Missing trades that could not be fetched", "venue", venue));
+                        "venue.trades.recovered", "Missed trades backfilled from a venue", "venue", venue),
+                telemetry.counter("venue.trades.missed", "Missed trades that could not be backfilled", "venue", venue));
     }
 }

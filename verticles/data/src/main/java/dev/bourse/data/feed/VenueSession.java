@@ -82,11 +82,11 @@ final class VenueSession implements VenueConnection.Listener {
         vertx = feed.node().vertx();
         metrics = VenueMetrics.of(telemetry, venue);
         bookResets = telemetry.counter(
-                "venue.book.resets", "Books that needed a new snapshot after a check", "venue", venue);
+                "venue.book.resets", "Order books resynchronized after a failed consistency check", "venue", venue);
         trades = new TradeSequence(0, 0, this::missed);
         Counter quoteGaps = telemetry.counter(
                 "venue.quote.gaps",
-                "Times that too many quotes waited, so that the oldest were dropped",
+                "Quote queue overflows, which drop the oldest quotes",
                 "venue",
                 venue);
         quotes = new QuoteSequence(quoteGaps::increment);
@@ -176,7 +176,7 @@ final class VenueSession implements VenueConnection.Listener {
 
     @Override
     public void lost(String reason, long pauseMillis) {
-        LOG.warn("{}: {}, connecting again in {} ms", name, reason, pauseMillis);
+        LOG.warn("{}: {}, reconnecting in {} ms", name, reason, pauseMillis);
         metrics.reconnects().increment();
         market.disconnected();
         firstBook.tryComplete();
@@ -243,7 +243,7 @@ final class VenueSession implements VenueConnection.Listener {
     }
 
     private void missed(long first, long last) {
-        LOG.warn("{}: trades {} to {} cannot be fetched, continuing without them", name, first, last);
+        LOG.warn("{}: cannot backfill trades {} to {}, continuing without them", name, first, last);
         metrics.missed().add(last - first + 1);
     }
 

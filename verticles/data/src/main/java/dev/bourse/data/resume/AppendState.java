@@ -47,7 +47,7 @@ public final class AppendState {
     public void begin() {
         if (!ready()) {
             throw new IllegalStateException(
-                    closed ? "the partition was released" : "an append of the partition is in flight");
+                    closed ? "the partition was released" : "an append to the partition is in flight");
         }
         inFlight = true;
     }

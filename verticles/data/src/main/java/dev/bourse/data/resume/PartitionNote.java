@@ -77,7 +77,7 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
             }
             return new PartitionNote(watermark, positions);
         } catch (BufferUnderflowException cut) {
-            throw new IllegalArgumentException("a note of " + written.length + " bytes is cut short", cut);
+            throw new IllegalArgumentException("a note of " + written.length + " bytes is truncated", cut);
         }
     }
 

@@ -83,7 +83,7 @@ public final class PartitionRecovery {
     public void take(LogEntry entry) {
         if (entry.sequence() > read + 1) {
             throw new IllegalArgumentException(
-                    "the log has batch " + entry.sequence() + " after " + read + ", those between are missing");
+                    "the log has a gap: batch " + entry.sequence() + " follows batch " + read);
         }
         Batch batch = BatchCodec.decode(ByteBuffer.wrap(entry.batch()));
         if (!(batch instanceof TickBatch ticks)) {

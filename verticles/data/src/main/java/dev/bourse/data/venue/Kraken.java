@@ -34,7 +34,7 @@ final class Kraken implements Venue {
                         .findFirst()
                         .map(pair ->
                                 new Listing(symbol, step(pair.get("pair_decimals")), step(pair.get("lot_decimals"))))
-                        .orElseThrow(() -> new IllegalArgumentException("the answer has no pair")));
+                        .orElseThrow(() -> new IllegalArgumentException("the response contains no pair")));
     }
 
     @Override

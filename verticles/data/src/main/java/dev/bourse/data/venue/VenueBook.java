@@ -114,7 +114,7 @@ public final class VenueBook {
                 return Optional.empty();
             }
             if (first > number + 1) {
-                return Optional.of("changes " + (number + 1) + " to " + (first - 1) + " of the book are missing");
+                return Optional.of("order book updates " + (number + 1) + " to " + (first - 1) + " are missing");
             }
             number = last;
         }
@@ -124,12 +124,12 @@ public final class VenueBook {
         time = Math.max(time, levels.time());
         crossed = isCrossed() ? crossed + 1 : 0;
         if (levels.check() instanceof Checksum checksum) {
-            return checksum.matches().test(this) ? Optional.empty() : Optional.of("the checksum of the book differs");
+            return checksum.matches().test(this) ? Optional.empty() : Optional.of("order book checksum mismatch");
         }
         if (bids.isExhausted() || asks.isExhausted()) {
             return Optional.of("prices have left the range of the snapshot");
         }
-        return crossed > MAX_CROSSED ? Optional.of("the book stays crossed") : Optional.empty();
+        return crossed > MAX_CROSSED ? Optional.of("the order book is still crossed") : Optional.empty();
     }
 
     private static final class Side {

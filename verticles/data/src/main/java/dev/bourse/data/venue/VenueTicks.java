@@ -46,7 +46,7 @@ final class VenueTicks {
     LiveTick tick(long time, Level level, int flags) {
         if (time > latest.getAsLong()) {
             // A tick from the future would make all further ticks late.
-            count(RecordVerdict.TIME_RANGE, instrument.symbol() + " at the time " + time);
+            count(RecordVerdict.TIME_RANGE, instrument.symbol() + " at time " + time);
             return null;
         }
         BigDecimal price = scaled(level.price(), instrument.priceDecimals());

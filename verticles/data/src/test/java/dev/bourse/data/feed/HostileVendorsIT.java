@@ -94,7 +94,7 @@ final class HostileVendorsIT {
             huge.send("HELLO huge\nT 1 1000 ABC ");
             assertThat(huge.lines(2)).containsExactly("WELCOME 0", "ACK 0");
             huge.send(part, 1);
-            assertThat(huge.lines(1)).containsExactly("ERROR too_long a line has at most 256 bytes");
+            assertThat(huge.lines(1)).containsExactly("ERROR too_long a line must be at most 256 bytes");
 
             huge.send(part, HUGE / part.length / 2);
             other.send("HELLO other\nT 1 1000 ABC 1.5 10\nBYE\n");

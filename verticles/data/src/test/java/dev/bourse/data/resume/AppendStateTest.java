@@ -17,7 +17,7 @@ final class AppendStateTest {
         state.begin();
 
         assertThat(state.ready()).isFalse();
-        assertThatThrownBy(state::begin).hasMessage("an append of the partition is in flight");
+        assertThatThrownBy(state::begin).hasMessage("an append to the partition is in flight");
         assertThat(state.answered(Outcome.APPENDED)).isEqualTo(Decision.PUBLISH);
         assertThat(state.ready()).isTrue();
     }

@@ -86,7 +86,7 @@ final class PartitionRecoveryTest {
                 new PartitionRecovery(PARTITIONS, new LogHead(3, 1, 9, 0, LogMark.NONE, NOTE.toBytes()));
 
         assertThatThrownBy(() -> recovery.take(entry(2, new int[] {1}, 1)))
-                .hasMessage("the log has batch 2 after 0, those between are missing");
+                .hasMessage("the log has a gap: batch 2 follows batch 0");
     }
 
     @Test
@@ -102,7 +102,7 @@ final class PartitionRecoveryTest {
         byte[] whole = bytes(NOTE_2);
         for (int length = 1; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
-            assertThatThrownBy(() -> PartitionNote.of(cut)).hasMessageContaining("is cut short");
+            assertThatThrownBy(() -> PartitionNote.of(cut)).hasMessageContaining("is truncated");
         }
         assertThatThrownBy(() -> PartitionMark.of(Arrays.copyOf(bytes(MARK_2), 12)))
                 .hasMessage("the snapshot of 12 bytes is truncated in sequences");

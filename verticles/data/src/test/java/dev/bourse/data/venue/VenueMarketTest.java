@@ -177,16 +177,16 @@ final class VenueMarketTest {
 
         assertThat(events)
                 .containsExactly(
-                        "changes 4 to 4 of the book are missing",
+                        "order book updates 4 to 4 are missing",
                         "quote 2 8",
-                        "changes 10 to 10 of the book are missing");
+                        "order book updates 10 to 10 are missing");
     }
 
     @Test
     void aBookThatStaysCrossedGivesNoQuoteAndBecomesInvalid() {
         IntStream.range(0, 200).forEach(change -> receive(levels(change == 0, 9, 8, new Unchecked())));
 
-        assertThat(events).containsExactly("the book stays crossed");
+        assertThat(events).containsExactly("the order book is still crossed");
     }
 
     /** The numbers are those of the example in Kraken's guide, here without trailing zeros. */
@@ -208,7 +208,7 @@ final class VenueMarketTest {
         read(new Kraken(), VenueApi.json(message, 3310070434L));
         assertThat(market.book().isValid()).isTrue();
         read(new Kraken(), VenueApi.json(message, 3310070435L));
-        assertThat(events).containsExactly("the checksum of the book differs");
+        assertThat(events).containsExactly("order book checksum mismatch");
     }
 
     @Test

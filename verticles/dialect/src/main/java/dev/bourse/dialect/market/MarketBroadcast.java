@@ -140,7 +140,7 @@ public final class MarketBroadcast {
 
         List<String> poll(PublicMarket market, long now) {
             if (followed != null && !followed.equals(market)) {
-                throw new IllegalStateException("the market data has begun again");
+                throw new IllegalStateException("market data has restarted");
             }
             followed = market;
             return definition.source().poll(market, Math.max(now, market.time())).stream()

@@ -81,7 +81,7 @@ public final class PublicMarketHost {
     }
 
     private static Problem unavailable() {
-        return Problem.of(ErrorCode.UNAVAILABLE, "The market data is behind the exchange")
+        return Problem.of(ErrorCode.UNAVAILABLE, "Market data is lagging behind the exchange")
                 .retryAfter(1);
     }
 

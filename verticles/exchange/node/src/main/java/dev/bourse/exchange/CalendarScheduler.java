@@ -73,7 +73,7 @@ public final class CalendarScheduler implements AutoCloseable {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                LOG.warn("the calendar's thread did not end within {} s", TIMEOUT.toSeconds());
+                LOG.warn("the calendar thread did not exit within {} s", TIMEOUT.toSeconds());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -137,7 +137,7 @@ public final class CalendarScheduler implements AutoCloseable {
 
     private ExchangeClient connect() {
         ExchangeConnection connected =
-                node.connect(TIMEOUT, error -> LOG.warn("error in the calendar's connection", error));
+                node.connect(TIMEOUT, error -> LOG.warn("calendar scheduler connection error", error));
         connection = connected;
         ExchangeClient started =
                 ExchangeClient.start(connected.aeron(), connected.client(), QUEUE_BYTES, new Listener());
@@ -160,7 +160,7 @@ public final class CalendarScheduler implements AutoCloseable {
 
         @Override
         public void onUnknown(long correlationId, String why) {
-            LOG.info("no answer to a command of the calendar, checking the schedule again: {}", why);
+            LOG.info("no response to a calendar command, rechecking the schedule: {}", why);
             unanswered.decrementAndGet();
         }
     }

@@ -20,7 +20,7 @@ public final class ExchangeApplication {
 
     /** Prints why the exchange has ended, and ends the process with exit code 3. */
     public static void end(String why) {
-        System.err.println("bourse: the exchange ended: " + why);
+        System.err.println("bourse: the exchange stopped: " + why);
         System.exit(Application.CANNOT_GO_ON);
     }
 }

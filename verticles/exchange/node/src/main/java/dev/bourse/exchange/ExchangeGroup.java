@@ -117,7 +117,7 @@ public final class ExchangeGroup implements Group {
                     node.telemetry()
                             .gauge(
                                     "exchange.version.offered",
-                                    "Highest version that this node agrees to",
+                                    "Highest data version that this node accepts",
                                     () -> version);
                     register(node.telemetry(), started);
                     measureFaults(node.telemetry(), started);
@@ -130,16 +130,13 @@ public final class ExchangeGroup implements Group {
         if (stored > agreed) {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
-                    "cluster.max-version={} comes too late, because the exchange has switched to version {}. Only a"
-                            + " restore leads back to the earlier release",
+                    "cluster.max-version={} has no effect, because the exchange has already switched to" + " version {}. Rolling back to the previous release now requires a restore",
                     agreed,
                     stored);
         } else if (stored > 0 && stored < agreed) {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
-                    "the exchange has version {}, and switches to {} when all nodes agree. After that, only a restore"
-                            + " leads back to the earlier release. To try this one first, start with"
-                            + " --cluster.max-version={}",
+                    "the exchange is on version {} and will switch to {} when all nodes agree." + " After that, a rollback requires a restore." + " To try this release first, start with --cluster.max-version={}",
                     stored,
                     agreed,
                     stored);
@@ -183,7 +180,7 @@ public final class ExchangeGroup implements Group {
         counts.measure(telemetry);
         telemetry.health().live("sequencer", () -> {
             String ended = node.ended();
-            return ended == null ? Health.Status.up("running") : Health.Status.down("has ended: " + ended);
+            return ended == null ? Health.Status.up("running") : Health.Status.down("has stopped: " + ended);
         });
         telemetry
                 .health()
@@ -197,41 +194,41 @@ public final class ExchangeGroup implements Group {
         gauges.gauge("exchange.leader", "1 if this node is the leader", c -> c.isLeader() ? 1 : 0);
         gauges.gauge(
                 "exchange.timeline",
-                "Number of the timeline, which grows with each restore",
+                "Timeline number, which increases with each restore",
                 c -> c.timelines().current().number());
-        gauges.gauge("exchange.version", "Version of the rules and formats that is in force", SequencerCounts::version);
+        gauges.gauge("exchange.version", "Active data version, which determines the rules and formats", SequencerCounts::version);
         gauges.gauge(
                 "exchange.outputs.verified",
-                "Last output that agrees with its checksum in the journal",
+                "Last output verified against its checksum in the journal",
                 SequencerCounts::verified);
         gauges.gauge("exchange.commands", "Number of the last command applied", SequencerCounts::commandNumber);
         gauges.gauge("exchange.outputs", "Number of the last output", SequencerCounts::outputNumber);
         gauges.gauge("exchange.outputs.recorded", "Number of the last output recorded", SequencerCounts::recorded);
-        gauges.gauge("exchange.batches", "Batches of commands since the start", SequencerCounts::batches);
-        gauges.gauge("exchange.batches.refused", "Batches rejected since the start", SequencerCounts::refusedBatches);
+        gauges.gauge("exchange.batches", "Command batches since startup", SequencerCounts::batches);
+        gauges.gauge("exchange.batches.refused", "Batches rejected since startup", SequencerCounts::refusedBatches);
         gauges.gauge("exchange.sessions.closed", "Sessions closed by this node", SequencerCounts::closedSessions);
         telemetry.gauge(
                 "exchange.connections.refused",
-                "Rejected connections without a valid secret, and rejected archive requests",
+                "Connections rejected for an invalid secret, plus rejected archive requests",
                 node::refused);
-        gauges.gauge("exchange.answers.waited", "Answers that waited for a client", SequencerCounts::waitedAnswers);
-        gauges.gauge("exchange.clients", "Clients whose last answers are stored", SequencerCounts::clients);
+        gauges.gauge("exchange.answers.waited", "Responses delayed by client backpressure", SequencerCounts::waitedAnswers);
+        gauges.gauge("exchange.clients", "Clients whose latest responses are stored", SequencerCounts::clients);
         gauges.gauge("exchange.orders.open", "Open orders", SequencerCounts::openOrders);
         gauges.gauge("exchange.orders.most", "Maximum number of open orders", SequencerCounts::maxOrders);
         gauges.gauge(
                 "exchange.capacity.used",
-                "Largest share in use of the allowed orders, accounts and holdings, 1 is full",
+                "Highest utilization of the order, account and holding capacities, where 1 is full",
                 SequencerCounts::fullness);
         registerArchive(gauges);
         registerSnapshots(gauges);
-        telemetry.gauge("exchange.errors", "Errors of the node's components since the start", node::errors);
+        telemetry.gauge("exchange.errors", "Errors in the node's components since startup", node::errors);
     }
 
     private static void registerSnapshots(Gauges gauges) {
-        gauges.gauge("exchange.snapshots", "Snapshots since the start", SequencerCounts::snapshots);
+        gauges.gauge("exchange.snapshots", "Snapshots since startup", SequencerCounts::snapshots);
         gauges.gauge(
                 "exchange.snapshot.failures",
-                "Background snapshots that failed, so that the next one paused trading",
+                "Failed background snapshots, each of which makes the next snapshot pause trading",
                 SequencerCounts::snapshotFailures);
         gauges.gauge("exchange.snapshot.seconds", "Duration of the last snapshot", c -> c.snapshotNanos() / 1e9);
     }
@@ -240,31 +237,31 @@ public final class ExchangeGroup implements Group {
         RepairCounts counts = node.repairs();
         telemetry.gauge(
                 "exchange.healing",
-                "1 while the node stays out of the cluster, to wait for the others or fetch from them",
+                "1 while the node is out of the cluster, waiting for its peers or copying their files",
                 () -> node.isRepairing() ? 1 : 0);
         telemetry.gauge(
-                "exchange.damaged.files", "Files of the node that are known to be damaged", counts::damagedFiles);
-        telemetry.gauge("exchange.repairs", "Files repaired or made again since the start", counts::repairs);
-        telemetry.gauge("exchange.copies", "Copies of another node's files fetched since the start", counts::copies);
-        telemetry.gauge("exchange.copied.bytes", "Bytes that these copies have fetched", counts::fetchedBytes);
+                "exchange.damaged.files", "Files on this node that are known to be damaged", counts::damagedFiles);
+        telemetry.gauge("exchange.repairs", "Files repaired or rebuilt since startup", counts::repairs);
+        telemetry.gauge("exchange.copies", "Copies of another node's files fetched since startup", counts::copies);
+        telemetry.gauge("exchange.copied.bytes", "Bytes copied from other nodes", counts::fetchedBytes);
         telemetry.gauge(
-                "exchange.scrub.bytes", "Bytes checked in the background since the start", counts::scrubbedBytes);
-        telemetry.gauge("exchange.scrub.passes", "Completed checks of all files since the start", counts::passes);
+                "exchange.scrub.bytes", "Bytes verified by background scrubbing since startup", counts::scrubbedBytes);
+        telemetry.gauge("exchange.scrub.passes", "Scrub passes completed since startup", counts::passes);
     }
 
     private static void registerArchive(Gauges gauges) {
         gauges.gauge(
                 "exchange.archive.waiting",
-                "1 while archiving fails, the journal is then not deleted",
+                "1 while archiving is failing, which suspends journal deletion",
                 c -> c.archiveWaits() ? 1 : 0);
         gauges.gauge(
                 "exchange.archive.gap",
-                "1 if the archive lacks a part of the journal of the last day",
+                "1 if the archive is missing part of the last day's journal",
                 c -> c.archiveHasGap() ? 1 : 0);
         gauges.gauge("exchange.archive.failures", "Failures to archive the journal", SequencerCounts::archiveFailures);
         gauges.gauge(
                 "exchange.invariants.violated",
-                "1 if money, shares or books were wrong at the last snapshot, which was then not taken",
+                "1 if the latest snapshot was skipped because a cash, share or order book invariant was violated",
                 c -> c.isViolated() ? 1 : 0);
     }
 
@@ -275,21 +272,21 @@ public final class ExchangeGroup implements Group {
                 node::relayedClients);
         telemetry.gauge(
                 "exchange.clock.skew.seconds",
-                "How far the clock of this machine is ahead of the exchange's time",
+                "How far this machine's clock is ahead of exchange time",
                 node::clockSkewSeconds);
         telemetry.gauge(
                 "exchange.clock.refused",
-                "1 while the clock is so far off that the exchange's time does not follow it",
+                "1 while the clock skew is so large that exchange time ignores this clock",
                 () -> node.refusesClock() ? 1 : 0);
     }
 
     private static void register(Telemetry telemetry, NodeOptions options) {
         telemetry.gauge(
                 "exchange.members",
-                "Nodes in the configuration of the exchange",
+                "Number of configured exchange nodes",
                 () -> options.ports().hosts().size());
         File disk = options.directory().toFile();
-        telemetry.gauge("exchange.disk.free.bytes", "Free space on the disk of the journal", disk::getUsableSpace);
+        telemetry.gauge("exchange.disk.free.bytes", "Free space on the journal disk", disk::getUsableSpace);
     }
 
     /** Registers gauges that read the counts. */

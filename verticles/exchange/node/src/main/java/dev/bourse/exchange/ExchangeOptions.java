@@ -81,7 +81,7 @@ public final class ExchangeOptions {
         String command = settings.text("exchange.archive-fetch", "");
         if (!command.isEmpty() && !(command.contains("%f") && command.contains("%p"))) {
             settings.fault(
-                    "exchange.archive-fetch", "must have %f for the name in the archive, and %p for the file to write");
+                    "exchange.archive-fetch", "must contain %f for the archived file's name and %p for the destination path");
         }
         return command;
     }

@@ -61,7 +61,7 @@ final class VersionOffer implements AutoCloseable, AnswerListener {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                LOG.warn("the thread that offers a version did not end within {} s", TIMEOUT.toSeconds());
+                LOG.warn("the version negotiation thread did not exit within {} s", TIMEOUT.toSeconds());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -95,7 +95,7 @@ final class VersionOffer implements AutoCloseable, AnswerListener {
 
     private ExchangeClient connect() {
         LOG.info(
-                "version {} is in force, this node offers version {}",
+                "version {} is active, this node offers version {}",
                 node.counts().version(),
                 version);
         ExchangeConnection connected =

@@ -99,19 +99,19 @@ public final class MarketSubscriptions {
     private void accept(MarketRequestType type, Message request, MarketModel market) throws FieldNotFound {
         String id = type.id(request);
         if (id.length() > MAX_ID_LENGTH) {
-            throw unsupported("the id must have at most " + MAX_ID_LENGTH + " characters, but has " + id.length());
+            throw unsupported("the ID must have at most " + MAX_ID_LENGTH + " characters, but has " + id.length());
         }
         char action = request.isSetField(SubscriptionRequestType.FIELD)
                 ? request.getChar(SubscriptionRequestType.FIELD)
                 : SubscriptionRequestType.SNAPSHOT;
         if (action == SubscriptionRequestType.DISABLE_PREVIOUS_SNAPSHOT_UPDATE_REQUEST) {
             if (!turns.removeIf(turn -> turn.isSubscription(type, id))) {
-                throw unsupported("no subscription has the id " + id);
+                throw unsupported("no subscription has ID " + id);
             }
             return;
         }
         if (turns.stream().anyMatch(turn -> turn.isSubscription(type, id))) {
-            throw new MarketRequestException(MDReqRejReason.DUPLICATE_MDREQID, "a subscription has the id " + id);
+            throw new MarketRequestException(MDReqRejReason.DUPLICATE_MDREQID, "a subscription with ID " + id + " already exists");
         }
         boolean subscribed = action != SubscriptionRequestType.SNAPSHOT;
         List<MarketStream> streams = switch (type) {

@@ -111,7 +111,7 @@ public final class RequestTags {
         logon.iterator().forEachRemaining(field -> {
             if (!obeyed.contains(field.getTag()) && !HARMLESS.contains(field.getTag())) {
                 throw Problem.of(
-                        ErrorCode.UNKNOWN_FIELD, "Bourse does not offer tag " + field.getTag() + " in a Logon");
+                        ErrorCode.UNKNOWN_FIELD, "Bourse does not support tag " + field.getTag() + " in a Logon");
             }
         });
     }
@@ -152,7 +152,7 @@ public final class RequestTags {
         // A field of raw data can contain the separator.
         String value = fields.getOptionalString(tag).orElse("").replace(FixBody.SEPARATOR, '|');
         String offer =
-                ONLY_VALUES.containsKey(tag) ? "offers only " + ONLY_VALUES.get(tag) : "does not offer this field here";
+                ONLY_VALUES.containsKey(tag) ? "supports only " + ONLY_VALUES.get(tag) : "does not support this field here";
         return Problem.of(ErrorCode.UNKNOWN_FIELD, "Tag %s is '%.64s', but Bourse %s".formatted(tag, value, offer));
     }
 }

@@ -85,9 +85,9 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
         Timeline now = client.model().timelines().current();
         news(
                 "Exchange restored",
-                "Timeline %d has begun after sequence %d. Later reports of earlier timelines are void, also those of"
+                ("Timeline %d began after sequence %d." + " Later reports from earlier timelines are void, including those for")
                                 .formatted(now.number(), now.fork())
-                        + " trades. The states of your orders follow. Compare them and your trades with the REST API");
+                        + " trades. Status reports for your orders follow." + " Reconcile your orders and trades against the REST API");
         List<SessionOrder> before = orders.removeAll();
         List<PendingRequest> requests = orders.requests.restart();
         if (place instanceof Timelines.Foreign) {

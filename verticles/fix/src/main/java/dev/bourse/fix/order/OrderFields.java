@@ -155,7 +155,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             case CLOSE_POSITION -> new Tag("ClosePosition", CLOSE_POSITION);
             case SELF_TRADE_SCOPE -> new Tag("SelfMatchScope", SELF_MATCH_SCOPE);
             case OCO_STOP_PRICE, CONNECTION_ID, PARENT_ID, LIQUIDATION, ACTIVATION_PRICE, IF_TOUCHED, FIXED_LIMIT ->
-                throw new IllegalArgumentException("no client sends " + field);
+                throw new IllegalArgumentException("clients cannot send " + field);
         };
     }
 
@@ -297,7 +297,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             case MsgType.ORDER_MASS_STATUS_REQUEST ->
                 withSelection(MassStatusReqID.FIELD, MassStatusReqType.FIELD, DRY_RUN);
 
-            default -> throw new IllegalArgumentException(type + " is no request about orders");
+            default -> throw new IllegalArgumentException(type + " is not an order request");
         };
     }
 
@@ -363,7 +363,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             case TICKS, LOTS, MONEY, NUMBER -> required(tag, step);
             case TIME -> tag.number() == ExpireDate.FIELD ? endOfDate(tag) : time(tag);
             case FLAG -> flag(tag.name(), tag.number()) ? 1 : 0;
-            case CHOICE, INTERNAL -> throw new IllegalArgumentException(tag + " needs its own codes of FIX");
+            case CHOICE, INTERNAL -> throw new IllegalArgumentException(tag + " requires FIX-specific codes");
         };
     }
 
@@ -402,7 +402,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     }
 
     private long endOfDate(Tag tag) {
-        String allowed = "a date as YYYYMMDD from 2000 on";
+        String allowed = "a YYYYMMDD date in 2000 or later";
         if (!text(tag.number()).matches("[2-9]\\d{7}")) {
             throw invalid(tag.name(), tag.number(), allowed);
         }
@@ -506,7 +506,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
                         .map(Account::id)
                         .orElse(numbered);
         if (account == 0) {
-            throw invalid("Account", OrderCodes.ACCOUNT, "the number of an account, or its name in a firm")
+            throw invalid("Account", OrderCodes.ACCOUNT, "an account number, or the name of an account in the firm")
                     .code(ErrorCode.UNKNOWN_ACCOUNT);
         }
         if (account != numbered && firms.firmOf(numbered) == firm) {
@@ -530,7 +530,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         if (!buy && !sellsShort() && !is(OrderCodes.SIDE, OrderCodes.side(false))) {
             boolean exempt = is(OrderCodes.SIDE, quickfix.field.Side.SELL_SHORT_EXEMPT);
             throw invalid(
-                    "Side", OrderCodes.SIDE, "1, 2 or 5" + (exempt ? " (no short sale is exempt from a rule)" : ""));
+                    "Side", OrderCodes.SIDE, "1, 2 or 5" + (exempt ? " (short sale exemptions are not supported)" : ""));
         }
         return buy;
     }

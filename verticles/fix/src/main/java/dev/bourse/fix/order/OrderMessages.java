@@ -199,11 +199,11 @@ public final class OrderMessages {
                 client.tradingAccount(order.account());
             }
             if (known != null && !known.isOpen()) {
-                throw Problem.of(ErrorCode.UNKNOWN_ORDER, "The order " + known.id + " has ended");
+                throw Problem.of(ErrorCode.UNKNOWN_ORDER, "Order " + known.id + " is no longer open");
             }
             if (foreign && kind == Kind.REPLACE) {
                 throw Problem.of(
-                        ErrorCode.NOT_ALLOWED, "The session has not placed this order, so it can only cancel it");
+                        ErrorCode.NOT_ALLOWED, "This session did not place the order, so it can only cancel it");
             }
             fields.refuseOthers(
                     kind == Kind.CANCEL ? MsgType.ORDER_CANCEL_REQUEST : MsgType.ORDER_CANCEL_REPLACE_REQUEST);
@@ -242,7 +242,7 @@ public final class OrderMessages {
         SessionOrder order = orders.findByAnyId(named);
         long id = fields.number(OrderID.FIELD);
         if (id <= 0 || (order == null ? orders.requests.findNewOrder(named) != null : order.id != id)) {
-            throw fields.invalid("OrderID", OrderID.FIELD, "the id of the order that OrigClOrdID(41) names, or NONE");
+            throw fields.invalid("OrderID", OrderID.FIELD, "the ID of the order identified by OrigClOrdID(41), or NONE");
         }
     }
 
@@ -317,11 +317,11 @@ public final class OrderMessages {
     private String unusedId(OrderFields fields) {
         String id = fields.clientId();
         if (orders.find(id) != null || orders.requests.hasUsed(id)) {
-            throw Problem.of(ErrorCode.DUPLICATE_CLIENT_ORDER_ID, "The session has used ClOrdID(11) '" + id + "'");
+            throw Problem.of(ErrorCode.DUPLICATE_CLIENT_ORDER_ID, "The session has already used ClOrdID(11) '" + id + "'");
         }
         for (String reserved : List.of(OrderIdentity.EXIT, OrderIdentity.LIQUIDATION)) {
             if (id.startsWith(reserved)) {
-                throw fields.invalid("ClOrdID", ClOrdID.FIELD, "an id that does not begin with " + reserved);
+                throw fields.invalid("ClOrdID", ClOrdID.FIELD, "an ID that does not begin with " + reserved);
             }
         }
         return id;

@@ -55,7 +55,7 @@ record StatusRequests(OrderClient client, SessionOrders orders, OrderReports rep
         List<SessionOrder> open = selected(fields);
         client.chargeStatusReports(open.size());
         if (open.isEmpty()) {
-            sendPart(unknown(fields, "There are no such open orders"), fields, 0, true);
+            sendPart(unknown(fields, "No open orders match the request"), fields, 0, true);
         }
         for (int i = 0; i < open.size(); i++) {
             sendPart(reports.status(open.get(i)), fields, open.size(), i == open.size() - 1);

@@ -72,7 +72,7 @@ public final class FixAcceptor {
         stopped = true;
         vertx.cancelTimer(timer);
         List<FixSession> sessions = logons.sessions();
-        sessions.forEach(session -> session.logOut("The process stops. Log on again"));
+        sessions.forEach(session -> session.logOut("The server is shutting down. Log on again"));
         return Future.all(sessions.stream()
                         .map(session -> session.durable.released())
                         .toList())
@@ -121,7 +121,7 @@ public final class FixAcceptor {
             if (current) {
                 session.passTime(host.clock().monotonicMillis());
             } else {
-                session.logOut("The process does not follow the exchange");
+                session.logOut("The server is not in sync with the exchange");
             }
         }
         outputs.passTime();

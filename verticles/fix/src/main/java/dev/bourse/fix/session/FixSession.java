@@ -79,7 +79,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
                 .compose(complete -> {
                     lacksUnconfirmed = !complete;
                     return ended || connection.closed().isComplete()
-                            ? Future.failedFuture("the connection has ended")
+                            ? Future.failedFuture("the connection has closed")
                             : Future.succeededFuture();
                 })
                 .onFailure(failure -> {

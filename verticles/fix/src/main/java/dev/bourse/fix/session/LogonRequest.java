@@ -95,7 +95,7 @@ record LogonRequest(SessionID id, Message message, boolean dropCopy) {
         require(
                 !dropCopy || id.getSenderSubID().matches("([1-9]\\d{0,8})?"),
                 "TargetSubID(57)",
-                "the number of an account");
+                "an account number");
         require(
                 field(HeartBtInt.FIELD).matches("0{0,6}[1-9]\\d{0,2}") && heartbeatSeconds() <= MAX_HEARTBEAT_SECONDS,
                 "HeartBtInt(108)",
@@ -114,7 +114,7 @@ record LogonRequest(SessionID id, Message message, boolean dropCopy) {
         require(
                 field(TestMessageIndicator.FIELD).matches("N?"),
                 "TestMessageIndicator(464)",
-                "N, as each order counts");
+                "N, because every order is live");
         RequestTags.refuseInLogon(message, OBEYED);
     }
 

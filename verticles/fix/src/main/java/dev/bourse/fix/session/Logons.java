@@ -49,8 +49,8 @@ final class Logons {
         this.onOpening = onOpening;
         this.host = host;
         warnings = new LogThrottle(10, Duration.ofSeconds(10), host.clock().pacedNanos());
-        refused = telemetry.counter("fix.logons.refused", "FIX logons that got no session");
-        telemetry.gauge("fix.sessions", "FIX sessions of this process", sessions::size);
+        refused = telemetry.counter("fix.logons.refused", "FIX logons that did not establish a session");
+        telemetry.gauge("fix.sessions", "FIX sessions in this process", sessions::size);
     }
 
     List<FixSession> sessions() {
@@ -66,7 +66,7 @@ final class Logons {
                         : admit(connection, logon))
                 .onFailure(failure -> {
                     refused.increment();
-                    LOG.debug("refusing a FIX logon from {}", connection.address, failure);
+                    LOG.debug("rejecting a FIX logon from {}", connection.address, failure);
                     // A Logout has a sequence number. It would confuse a client that only has to try again.
                     if (logon != null && failure instanceof Problem problem && !isTemporary(problem)) {
                         FixBody logout = new FixBody(MsgType.LOGOUT).put(Text.FIELD, OrderReports.text(problem));
@@ -129,7 +129,7 @@ final class Logons {
             Call.ORDERS.check(principal);
         }
         if (logon.copiedAccount() != 0 && !host.gateway().accounts().mayRead(principal, logon.copiedAccount())) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "The user may not read the account " + logon.copiedAccount());
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "The user does not have read access to account " + logon.copiedAccount());
         }
     }
 
@@ -137,13 +137,13 @@ final class Logons {
         String key = principal.user() + " " + logon.name(principal);
         FixSession previous = sessions.get(key);
         if ((previous != null && !previous.hasEnded()) || !opening.add(key)) {
-            return Future.failedFuture("the session has another connection");
+            return Future.failedFuture("the session is already connected");
         }
         onOpening.run();
         return prepare(logon.id().getBeginString())
                 .compose(ready -> previous == null ? Future.succeededFuture() : previous.durable.released())
                 .compose(free -> connection.closed().isComplete()
-                        ? Future.failedFuture("the client has left")
+                        ? Future.failedFuture("the client has disconnected")
                         : host.store().claim(principal.user(), logon.name(principal), MAX_SESSIONS_OF_USER))
                 .compose(claim -> reach(claim.position(), claim.orders())
                         .map(reached -> new FixSession(host, connection, logon, principal, claim)))

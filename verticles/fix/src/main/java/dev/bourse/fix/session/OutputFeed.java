@@ -201,7 +201,7 @@ public final class OutputFeed {
                         sessions.stream()
                                 .filter(session -> !session.isWritable())
                                 .toList(),
-                        "The client reads too slowly");
+                        "The client is reading too slowly");
             }
         }
 
@@ -229,7 +229,7 @@ public final class OutputFeed {
         public void onEnd(RuntimeException reason) {
             LOG.warn("cannot replay the outputs after {} for FIX sessions", behind.number(), reason);
             if (!(reason instanceof OutputsPurgedException)) {
-                logOut(finish(), "The outputs of the exchange cannot be read");
+                logOut(finish(), "The exchange's outputs cannot be read");
                 return;
             }
             for (DurableSession session : finish()) {

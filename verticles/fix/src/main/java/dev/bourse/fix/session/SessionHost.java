@@ -20,12 +20,12 @@ record SessionHost(
     record Counts(Counter received, Counter sent, Counter resends, Counter slow) {
         Counts(Telemetry telemetry) {
             this(
-                    telemetry.counter("fix.messages.received", "FIX messages of clients that are logged on"),
+                    telemetry.counter("fix.messages.received", "FIX messages received from logged-on clients"),
                     telemetry.counter(
-                            "fix.messages.sent", "FIX messages to clients, without those that were sent again"),
-                    telemetry.counter("fix.resend.requests", "requests of FIX clients for earlier messages"),
+                            "fix.messages.sent", "FIX messages sent to clients, excluding resends"),
+                    telemetry.counter("fix.resend.requests", "Resend requests from FIX clients"),
                     telemetry.counter(
-                            "fix.sessions.slow", "FIX clients that were disconnected because they did not read"));
+                            "fix.sessions.slow", "FIX clients disconnected as slow consumers"));
         }
     }
 }

@@ -113,7 +113,7 @@ final class SessionRights implements OrderClient {
         if (statusReports.take(clock.pacedNanos()) > 0) {
             throw Problem.of(
                     ErrorCode.TOO_MANY_REQUESTS,
-                    "A session may request " + STATUS_REPORTS_A_SECOND + " status reports a second on average");
+                    "A session may request " + STATUS_REPORTS_A_SECOND + " status reports per second on average");
         }
     }
 

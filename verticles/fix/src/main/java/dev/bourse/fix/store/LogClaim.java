@@ -184,7 +184,7 @@ final class LogClaim implements SessionClaim {
         }
         if (output.epoch() > epoch || result == SessionResult.FENCED) {
             log.counts.fenced().increment();
-            lose("another process has taken the session");
+            lose("another process has taken over the session");
         } else if (result == SessionResult.GAP && probing) {
             probing = false;
             unconfirmed.reversed().forEach(unsent::addFirst);
@@ -192,7 +192,7 @@ final class LogClaim implements SessionClaim {
             log.flushSoon(this);
         } else if (result == SessionResult.FULL) {
             log.counts.failed().increment();
-            lose("the user's sessions have used up their memory in the exchange");
+            lose("the user's sessions have exhausted their memory quota in the exchange");
         } else if (result == SessionResult.STORED || result == SessionResult.RECEIVED) {
             confirm(output.part());
             if (result == SessionResult.STORED) {

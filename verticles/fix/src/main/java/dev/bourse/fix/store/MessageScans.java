@@ -195,13 +195,13 @@ final class MessageScans {
         private void deliver() {
             if (waitedNanos / 1_000_000 > PAGE_MILLIS
                     && waiting.stream().anyMatch(other -> running.stream().noneMatch(other::hasUserOf))) {
-                done.tryFail("the client reads too slowly");
+                done.tryFail("the client is reading too slowly");
             }
             if (done.future().isComplete()) {
                 return;
             }
             long began = source.runtime().nanoTime();
-            long timer = context.owner().setTimer(PAGE_MILLIS, late -> done.tryFail("the client reads too slowly"));
+            long timer = context.owner().setTimer(PAGE_MILLIS, late -> done.tryFail("the client is reading too slowly"));
             wanted.pages()
                     .apply(List.copyOf(page))
                     .onComplete(taken -> context.owner().cancelTimer(timer))

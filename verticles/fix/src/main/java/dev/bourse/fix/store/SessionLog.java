@@ -83,8 +83,7 @@ public final class SessionLog {
                 case FULL ->
                     Future.failedFuture(Problem.of(
                             ErrorCode.NOT_ALLOWED,
-                            "The user's sessions have used up their memory in the exchange."
-                                    + " Use an earlier SenderCompID(49)"));
+                            "The user's sessions have exhausted their memory quota in the exchange." + " Reuse an existing SenderCompID(49)"));
                 default -> Future.failedFuture(rejected(result.result()));
             };
         });
@@ -92,7 +91,7 @@ public final class SessionLog {
 
     private static Problem tooMany(int maxOfUser) {
         return Problem.of(
-                ErrorCode.NOT_ALLOWED, "A user can have " + maxOfUser + " sessions. Use an earlier SenderCompID(49)");
+                ErrorCode.NOT_ALLOWED, "A user can have at most " + maxOfUser + " sessions. Reuse an existing SenderCompID(49)");
     }
 
     private void read(SessionChangedDecoder claimed, ByteArrayOutputStream kept, Promise<byte[]> done) {
@@ -126,7 +125,7 @@ public final class SessionLog {
     }
 
     private static IllegalStateException rejected(SessionResult result) {
-        return new IllegalStateException("the exchange has responded with " + result);
+        return new IllegalStateException("the exchange responded with " + result);
     }
 
     /**
@@ -169,7 +168,7 @@ public final class SessionLog {
             writers.put(session, claim);
         }
         if (other != null) {
-            (later ? other : claim).lose("another connection has taken the session");
+            (later ? other : claim).lose("another connection has taken over the session");
         }
     }
 
@@ -206,9 +205,9 @@ public final class SessionLog {
         try {
             return claim.flush();
         } catch (RuntimeException fault) {
-            LOG.error("cannot write the entry of a FIX session", fault);
+            LOG.error("cannot persist a FIX session's state", fault);
             counts.failed().increment();
-            claim.lose("its entry cannot be written");
+            claim.lose("its state cannot be persisted");
             return true;
         }
     }

@@ -7,8 +7,8 @@ import dev.bourse.platform.telemetry.Telemetry;
 record StoreCounts(Counter commits, Counter failed, Counter fenced) {
     StoreCounts(Telemetry telemetry) {
         this(
-                telemetry.counter("fix.commits", "writes to the journals of FIX sessions"),
-                telemetry.counter("fix.commits.failed", "refused writes, whose sessions were disconnected"),
-                telemetry.counter("fix.sessions.fenced", "sessions that another process has taken"));
+                telemetry.counter("fix.commits", "Writes to FIX session journals"),
+                telemetry.counter("fix.commits.failed", "Rejected writes, each of which disconnects its session"),
+                telemetry.counter("fix.sessions.fenced", "Sessions taken over by another process"));
     }
 }

@@ -46,7 +46,7 @@ class MessageScansTest {
         read("eve", 1, SLOWLY);
 
         assertThat(unread).containsOnlyKeys("ben", "cleo", "dan", "ann");
-        assertThat(slow.cause()).hasMessage("the client reads too slowly");
+        assertThat(slow.cause()).hasMessage("the client is reading too slowly");
     }
 
     @Test

@@ -300,12 +300,12 @@ public enum Call {
             return;
         }
         if (principal.role() == PUBLIC) {
-            throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "This call needs a session or a signed request")
+            throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "This endpoint requires a session or a signed request")
                     .field("Authorization");
         }
         throw Problem.of(
                 ErrorCode.NOT_ALLOWED,
-                "The role " + principal.role().wireName() + " may not make this call, which needs one of "
+                "The " + principal.role().wireName() + " role cannot use this endpoint, which requires one of "
                         + roles().stream().map(Role::wireName).toList());
     }
 
@@ -314,7 +314,7 @@ public enum Call {
             throw Problem.of(
                             ErrorCode.SCOPE_MISSING,
                             scope == CREDENTIALS
-                                    ? "API keys may not make this call. Log in with a password"
+                                    ? "API keys cannot use this endpoint. Log in with a password"
                                     : "The API key does not have the scope " + scope.wireName())
                     .field("Bourse-Key");
         }

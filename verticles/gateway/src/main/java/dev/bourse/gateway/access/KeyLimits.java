@@ -52,7 +52,7 @@ public record KeyLimits(
         if (!asset.isEmpty() && !asset.equals(quote)) {
             throw Problem.of(
                             ErrorCode.KEY_RESTRICTED,
-                            symbol + " is priced in " + quote + ", and the limits of the API key are in " + asset)
+                            symbol + " is priced in " + quote + ", but the API key's limits are in " + asset)
                     .field("symbol");
         }
         return new OrderKey(

@@ -157,7 +157,7 @@ final class BinaryCalls {
         int named = BinaryOrder.account(message.account());
         return () -> {
             if (isDryRun(request)) {
-                throw Problem.of(ErrorCode.INVALID_FIELD, "A batch cannot have a dry run")
+                throw Problem.of(ErrorCode.INVALID_FIELD, "A batch cannot contain a dry run")
                         .field("dryRun");
             }
             int account = accounts.trading(caller.principal(), named);

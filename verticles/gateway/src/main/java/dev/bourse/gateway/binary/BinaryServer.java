@@ -87,7 +87,7 @@ public final class BinaryServer {
         validation = telemetry.hop("gateway");
         confirmed = requests(telemetry, "confirmed");
         rejected = requests(telemetry, "rejected");
-        telemetry.gauge("gateway.binary.sessions", "connections of the binary gateway", sessions::size);
+        telemetry.gauge("gateway.binary.sessions", "Connections to the binary gateway", sessions::size);
     }
 
     /** Starts the heartbeats, and returns the handler of new connections. */
@@ -133,7 +133,7 @@ public final class BinaryServer {
         telemetry
                 .counter(
                         "gateway.binary.logouts",
-                        "connections that the binary gateway ended",
+                        "Connections closed by the binary gateway",
                         "reason",
                         Fields.wireName(reason))
                 .increment();

@@ -21,8 +21,8 @@ final class UserQuota {
         if ((onlyCancels ? cancels : orders) + commands > share) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_REQUESTS,
-                            "A user can have " + share + (onlyCancels ? " cancels" : " commands")
-                                    + " at a time. Retry when one has ended")
+                            "A user can have at most " + share + (onlyCancels ? " cancels" : " commands")
+                                    + " in flight. Retry when one has completed")
                     .retryAfter(1);
         }
     }

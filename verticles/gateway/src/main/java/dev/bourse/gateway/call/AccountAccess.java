@@ -46,7 +46,7 @@ public final class AccountAccess {
             case AccountClaim claim -> claim.account();
             case FirmMembership member -> member.firm();
             case null ->
-                throw Problem.of(ErrorCode.NO_ACCOUNT, "The user has no account yet. POST /v1/account opens one");
+                throw Problem.of(ErrorCode.NO_ACCOUNT, "The user has no account yet. Open one with POST /v1/account");
         };
     }
 
@@ -152,16 +152,16 @@ public final class AccountAccess {
         if (member.isPresent() ? !member.get().role().has(right) : supervises(right)) {
             throw Problem.of(
                     ErrorCode.FIRM_RIGHT_MISSING,
-                    "The call needs one of these roles in the account's firm: "
+                    "This endpoint requires one of these roles in the account's firm: "
                             + Arrays.stream(FirmRole.values())
                                     .filter(role -> role.has(right))
                                     .map(Fields::wireName)
                                     .toList());
         }
         String allowed = member.isPresent()
-                ? "GET /v1/accounts lists the allowed ones"
-                : "The own account is " + home(principal);
-        throw Problem.of(ErrorCode.NOT_ALLOWED, "The user has no access to the account " + account + ". " + allowed)
+                ? "GET /v1/accounts lists the accessible accounts"
+                : "The user's own account is " + home(principal);
+        throw Problem.of(ErrorCode.NOT_ALLOWED, "The user has no access to account " + account + ". " + allowed)
                 .field("account");
     }
 
@@ -217,7 +217,7 @@ public final class AccountAccess {
         if (member.accounts().size() != 1) {
             throw Problem.of(
                             ErrorCode.MISSING_FIELD,
-                            "account is missing. GET /v1/accounts lists the accounts of the user")
+                            "account is missing. GET /v1/accounts lists the user's accounts")
                     .field("account");
         }
         return member.accounts().first();
@@ -232,7 +232,7 @@ public final class AccountAccess {
     public Account account(int id) {
         return exchange.model()
                 .account(id)
-                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ACCOUNT, "The account " + id + " does not exist")
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ACCOUNT, "Account " + id + " does not exist")
                         .field("account"));
     }
 

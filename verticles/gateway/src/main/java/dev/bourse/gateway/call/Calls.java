@@ -143,7 +143,7 @@ public final class Calls {
             return secondFactors.useCode(call, request).compose(used -> guarded(call, request, handler));
         }
         if (!request.code().isEmpty()) {
-            throw Problem.of(ErrorCode.INVALID_PARAMETER, call.operation() + " takes no code")
+            throw Problem.of(ErrorCode.INVALID_PARAMETER, call.operation() + " does not accept a 2FA code")
                     .field(SecondFactorCodes.HEADER);
         }
         return guarded(call, request, handler);

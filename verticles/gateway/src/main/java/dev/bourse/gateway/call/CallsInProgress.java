@@ -47,7 +47,7 @@ public final class CallsInProgress {
     private final FairPool calls;
     private final FairPool cancels;
     private final FairPool database =
-            new FairPool("calls of the database", FairPool.Shares.inParts(MAX_OF_DATABASE, PARTS));
+            new FairPool("database requests", FairPool.Shares.inParts(MAX_OF_DATABASE, PARTS));
     private final int share;
 
     /** @param maxCommands calls of all parties, and as many cancels */
@@ -55,7 +55,7 @@ public final class CallsInProgress {
         this.users = users;
         FairPool.Shares shares = FairPool.Shares.inParts(maxCommands, PARTS);
         share = shares.ofUser();
-        calls = new FairPool("calls and commands", shares);
+        calls = new FairPool("requests and commands", shares);
         cancels = new FairPool("cancels", shares);
     }
 

@@ -124,7 +124,7 @@ public final class ExchangeService implements Outputs.Owner {
         telemetry.gauge("gateway.commands.under.way", "commands in flight", this::inFlight);
         telemetry.gauge("gateway.model.applied", "number of the last output in the read model", () -> model.applied());
         telemetry.gauge(
-                "gateway.model.since", "output after which the history is complete, 0 for all", () -> model.since());
+                "gateway.model.since", "Output after which the history is complete, or 0 if the full history is available", () -> model.since());
         telemetry.gauge("gateway.model.orders", "orders in the read model", () -> model.orderCount());
         telemetry.gauge("gateway.model.events", "events in the read model", () -> model.eventCount());
     }
@@ -216,7 +216,7 @@ public final class ExchangeService implements Outputs.Owner {
             }
             submit(commands.tick()).map(CommittedAnswer::lastOutput).onComplete(newest -> {
                 if (newest.succeeded() && newest.result() < output) {
-                    refuse("a restore has abandoned output " + output + ", with which it has started. Start it again");
+                    refuse("a restore discarded output " + output + ", from which the gateway started. Restart the gateway");
                 } else {
                     watchFirstAnswer(output);
                 }
@@ -229,7 +229,7 @@ public final class ExchangeService implements Outputs.Owner {
         if (!refusing) {
             refusing = true;
             failure = why;
-            LOG.error("the gateway refuses all calls: {}", why);
+            LOG.error("the gateway is rejecting all requests: {}", why);
             declared.tryFail(new StartFailure(why));
             ExchangeService entry = orderEntry;
             if (entry != null) {
@@ -250,8 +250,8 @@ public final class ExchangeService implements Outputs.Owner {
         Timelines now = model.timelines();
         boolean known = timelines.all().isEmpty() || now.current().equals(timelines.current());
         if (!known && !(timelines.locate(now, model.applied()) instanceof Timelines.OnHistory)) {
-            refuse("it has started with " + timelines.describe() + ", and now finds " + now.describe()
-                    + ". Start it again");
+            refuse("it started with " + timelines.describe() + ", but the nodes are now running " + now.describe()
+                    + ". Restart the gateway");
         }
     }
 
@@ -489,8 +489,7 @@ public final class ExchangeService implements Outputs.Owner {
     static Problem unknownOutcome() {
         return Problem.of(
                         ErrorCode.UNKNOWN_OUTCOME,
-                        "The exchange did not answer in time, and may have executed the command. A retry with the"
-                                + " same clientOrderId or reference is executed at most once")
+                        "The exchange did not respond in time and may have executed the command." + " A retry with the same clientOrderId or reference is executed at most once")
                 .retryAfter(1);
     }
 

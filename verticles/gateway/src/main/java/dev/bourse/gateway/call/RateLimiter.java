@@ -56,16 +56,16 @@ public final class RateLimiter {
         byCaller = new TokenBuckets<>(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
         reserves = new TokenBuckets<>(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
         excess = new TokenBuckets<>(EXCESS_A_SECOND, EXCESS_AT_ONCE, MAX_REMEMBERED);
-        limitedAddress = telemetry.counter("gateway.limited", "calls rejected by the rate limits", "by", "address");
-        limitedCaller = telemetry.counter("gateway.limited", "calls rejected by the rate limits", "by", "caller");
+        limitedAddress = telemetry.counter("gateway.limited", "requests rejected by the rate limits", "by", "address");
+        limitedCaller = telemetry.counter("gateway.limited", "requests rejected by the rate limits", "by", "caller");
         telemetry.gauge(
                 "gateway.limit.remembered",
-                "addresses in the table of the rate limits",
+                "IP addresses tracked by the rate limiter",
                 byAddress::size,
                 "of",
                 "address");
         telemetry.gauge(
-                "gateway.limit.remembered", "callers in the table of the rate limits", byCaller::size, "of", "caller");
+                "gateway.limit.remembered", "Callers tracked by the rate limiter", byCaller::size, "of", "caller");
     }
 
     /** Changes the limits while the gateway runs. */

@@ -119,12 +119,12 @@ public final class RecordedTrades {
                         ? unknown(execution)
                         : Problem.of(
                                         ErrorCode.EXCHANGE_UNAVAILABLE,
-                                        "No node has sent the outputs of the trade. Retry the request")
+                                        "No node returned the trade's outputs. Retry the request")
                                 .retryAfter(1));
     }
 
     private static Problem unknown(long execution) {
-        return Problem.of(ErrorCode.UNKNOWN_TRADE, "No execution has the id " + execution)
+        return Problem.of(ErrorCode.UNKNOWN_TRADE, "Execution " + execution + " does not exist")
                 .field("execution");
     }
 }

@@ -95,7 +95,7 @@ public final class ReportedReads {
         if (!code.isEmpty()
                 && Arrays.stream(ErrorCode.values())
                         .noneMatch(known -> known.wireName().equals(code))) {
-            throw body.invalid("code", "the code of an error");
+            throw body.invalid("code", "an error code");
         }
         JsonObject parameters = new JsonObject();
         body.fields("parameters").all().forEach((name, value) -> parameters.put(name, String.valueOf(value)));
@@ -122,8 +122,7 @@ public final class ReportedReads {
         if (wait > 0) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_REQUESTS,
-                            ("The reads of a user can add %d MB a day to the audit log (gateway.audit-reads). Users who"
-                                            + " are not verified have an eighth each, and share %d MB at an address")
+                            ("A user's reads can add at most %d MB per day to the audit log" + " (gateway.audit-reads). Unverified users are limited to an" + " eighth of that each, and share %d MB per IP address")
                                     .formatted(megabytes, megabytes))
                     .retryAfter(TokenBuckets.refusal(wait).retryAfterSeconds());
         }

@@ -73,7 +73,7 @@ public final class MemberLeases {
         this.accounts = accounts;
         this.queries = queries;
         failures =
-                telemetry.counter("gateway.entry.queries.failed", "failed queries of order entry to the query model");
+                telemetry.counter("gateway.entry.queries.failed", "Failed queries from order entry to the query model");
         telemetry.gauge("gateway.entry.members", "members that order entry tracks or loads", neededAt::size);
     }
 

@@ -50,7 +50,7 @@ public final class Password {
         if (length < MIN_LENGTH || length > MAX_LENGTH) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "A password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters, not " + length)
+                            "The password must be " + MIN_LENGTH + " to " + MAX_LENGTH + " characters long, but has " + length)
                     .field(field);
         }
     }

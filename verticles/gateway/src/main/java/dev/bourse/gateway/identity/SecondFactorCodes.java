@@ -93,7 +93,7 @@ public final class SecondFactorCodes {
     }
 
     private static Problem badEnrolment(String fault) {
-        return Problem.of(ErrorCode.INVALID_FIELD, "The enrolment " + fault + ". Begin it again")
+        return Problem.of(ErrorCode.INVALID_FIELD, "The enrolment " + fault + ". Start the 2FA setup again")
                 .field("enrolmentToken");
     }
 
@@ -155,7 +155,7 @@ public final class SecondFactorCodes {
 
     /** The error for six digits that are not right. */
     public static Problem wrong() {
-        return wrong("The code is wrong. Check that the clock of your device is right");
+        return wrong("The code is incorrect. Check your device's clock");
     }
 
     /** The error for a code that is refused for the given reason. */
@@ -166,10 +166,10 @@ public final class SecondFactorCodes {
     private Optional<SecondFactor> useDigits(String user, SecondFactor factor, String code, long nowMillis) {
         byte[] secret = decrypt(factor.secret(), user)
                 .orElseThrow(() ->
-                        new IllegalStateException("the second factor of " + user + " was changed in the database"));
+                        new IllegalStateException("the 2FA secret of " + user + " was changed in the database"));
         OptionalLong step = step(secret, code, nowMillis);
         if (step.isPresent() && step.getAsLong() <= factor.lastStep()) {
-            throw wrong("The code was used before. Wait for the next one");
+            throw wrong("The code has already been used. Wait for the next one");
         }
         return step.stream().mapToObj(factor::withStep).findFirst();
     }
@@ -177,7 +177,7 @@ public final class SecondFactorCodes {
     private SecondFactor useRecovery(String user, SecondFactor factor, String code) {
         String hash = hash(user, code);
         if (!factor.recoveryCodes().contains(hash) || factor.spent().contains(hash)) {
-            throw wrong("The recovery code is wrong, or was used before");
+            throw wrong("The recovery code is incorrect or has already been used");
         }
         return factor.withSpent(hash);
     }
@@ -204,7 +204,7 @@ public final class SecondFactorCodes {
         if (seconds > 0) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_ATTEMPTS,
-                            guesses.wrong() + " codes were wrong. Wait " + seconds + " s, or use a recovery code")
+                            guesses.wrong() + " incorrect codes were entered. Wait " + seconds + " s, or use a recovery code")
                     .field(HEADER)
                     .retryAfter(seconds);
         }

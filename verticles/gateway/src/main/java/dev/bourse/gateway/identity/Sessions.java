@@ -124,7 +124,7 @@ public final class Sessions {
         SessionState before = read(token)
                 .filter(read -> nowMillis < read.expiresMillis() && isLive(read.id(), read.user(), nowMillis))
                 .filter(read -> sessions.containsKey(read.id()) || isRecent(read, nowMillis))
-                .orElseThrow(() -> invalid("The refresh token is not valid, or its session has ended. Log in again"));
+                .orElseThrow(() -> invalid("The refresh token is invalid, or its session has ended. Log in again"));
         SessionState known = sessions.getOrDefault(before.id(), before);
         if (before.refreshes() < known.refreshes() && !isReusable(token)) {
             throw reused(known, nowMillis);
@@ -175,7 +175,7 @@ public final class Sessions {
     public Problem reused(SessionState session, long nowMillis) {
         reused++;
         end(session.id(), session.user(), nowMillis);
-        return invalid("The refresh token was used before, so its session has ended. Log in again");
+        return invalid("The refresh token was reused, so its session has been revoked. Log in again");
     }
 
     /** The next tokens of a session. */

@@ -100,7 +100,7 @@ public final class Signatures {
             throw invalid(
                     "Bourse-Timestamp",
                     "Bourse-Timestamp must be within " + windowMillis + " ms of the server's time, but is " + age
-                            + " ms before it. Its unit is microseconds");
+                            + " ms behind. The timestamp is in microseconds");
         }
         // An unknown key takes as long as a known one, so that the time does not show which keys exist.
         String text = text(method, target, signed.timestamp(), signed.nonce(), body);
@@ -194,7 +194,7 @@ public final class Signatures {
                 signature,
                 signedMillis + windowMillis,
                 () -> nonces.add(user, signed.key(), signed.nonce(), nowMillis))) {
-            throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
+            throw invalid("Bourse-Nonce", "Bourse-Nonce has already been used with this key");
         }
     }
 
@@ -209,7 +209,7 @@ public final class Signatures {
             }
             case REPLAYED -> false;
             case NO_ROOM ->
-                throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "Too many signed requests, send fewer")
+                throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "Too many signed requests. Reduce the request rate")
                         .retryAfter(Math.max(1, windowMillis / 1_000));
         };
     }
@@ -222,7 +222,7 @@ public final class Signatures {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
+            throw new IllegalStateException("every JVM has SHA-256", missing);
         }
     }
 }

@@ -75,7 +75,7 @@ public final class InProcessExchange implements Exchange, Outputs {
                 runSlices();
             });
         } catch (RejectedExecutionException rejected) {
-            answer.fail(ExchangeFailure.unavailable("too many commands wait for the exchange"));
+            answer.fail(ExchangeFailure.unavailable("too many commands are waiting for the exchange"));
         }
         return answer.future();
     }

@@ -50,7 +50,7 @@ public final class SequencerLink implements Exchange, Outputs {
 
     private static final Duration REST = Duration.ofMillis(10);
     private static final String NO_LEADER = "the exchange has no leader: ";
-    private static final String QUEUE_FULL = "too many commands wait for the exchange";
+    private static final String QUEUE_FULL = "too many commands are waiting for the exchange";
 
     private final FollowedOutputs.Source source;
     private final ModelSnapshots snapshots;

@@ -38,7 +38,7 @@ public final class FeeFields {
         if (makerPpm < 0) {
             throw fields.all().containsKey("makerFeeBps")
                     ? fields.invalid("makerFeeBps", "0 or more if feeAsset is received")
-                    : fields.invalid("feeAsset", "quote while the maker gets a rebate");
+                    : fields.invalid("feeAsset", "quote while the maker receives a rebate");
         }
         return asset;
     }

@@ -61,7 +61,7 @@ public final class Fields {
     /** These fields. Fails if there is none. */
     public Fields notEmpty() {
         if (values.isEmpty()) {
-            throw Problem.of(ErrorCode.MISSING_FIELD, "The body is empty, at least one field is needed");
+            throw Problem.of(ErrorCode.MISSING_FIELD, "The body must contain at least one field");
         }
         return this;
     }
@@ -83,7 +83,7 @@ public final class Fields {
                 && text.chars().noneMatch(Character::isISOControl)) {
             return text;
         }
-        throw invalid(name, "a text of 1 to " + max + " characters");
+        throw invalid(name, "a string of 1 to " + max + " characters");
     }
 
     /** A text, or {@code fallback} if the field is absent. */
@@ -139,7 +139,7 @@ public final class Fields {
                 return id;
             }
         }
-        throw invalid(name, prefix + "a text of 1 to 36 printable ASCII characters");
+        throw invalid(name, prefix + "a string of 1 to 36 printable ASCII characters");
     }
 
     /** Returns true for 1 to 36 printable ASCII characters. */
@@ -233,7 +233,7 @@ public final class Fields {
                 && list.stream().allMatch(item -> item instanceof String text && text.length() <= 64)) {
             return list.stream().map(String::valueOf).toList();
         }
-        throw invalid(name, "a list of at most " + max + " texts");
+        throw invalid(name, "a list of at most " + max + " strings");
     }
 
     /** The name of a constant in the API, in lower case with hyphens. */

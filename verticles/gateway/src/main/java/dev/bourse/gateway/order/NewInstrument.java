@@ -64,7 +64,7 @@ public record NewInstrument(
                             + quote.step()
                                     .size()
                                     .divide(BigDecimal.valueOf(TickHistory.MAX_DIVISOR))
-                                    .toPlainString() + ", up to 2^40 of them");
+                                    .toPlainString() + ", and at most 2^40 times that amount");
         }
         FeeSchedule fees = FeeSchedule.of(FeeFields.maker(fields, 0), FeeFields.taker(fields, 0));
         return new NewInstrument(
@@ -105,7 +105,7 @@ public record NewInstrument(
         String symbol = symbol(fields, name);
         if (!Instrument.isSymbol(symbol) || Instrument.isDerived(symbol) || symbol.matches("\\.+")) {
             throw fields.invalid(
-                    name, "a symbol without comma, double quote, backslash and leading ^, and not only of points");
+                    name, "a symbol that has no comma, double quote, backslash or leading ^, and is not just dots");
         }
         return symbol;
     }

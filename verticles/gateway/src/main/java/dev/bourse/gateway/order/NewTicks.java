@@ -23,7 +23,7 @@ public record NewTicks(int divisor, TickTable table) {
     /** Reads either one tick size or a table. */
     public static NewTicks of(Fields body, ListedInstrument instrument) {
         if (body.has(SIZE) == body.has(TABLE)) {
-            throw body.invalid(TABLE, "given if and only if tickSize is absent");
+            throw body.invalid(TABLE, "present if and only if tickSize is absent");
         }
         List<Fields> rows = body.has(SIZE) ? List.of(body) : body.list(TABLE, TickTable.MAX_RANGES, row -> row);
         BigDecimal present = instrument.tick().size();
@@ -65,8 +65,7 @@ public record NewTicks(int divisor, TickTable table) {
                         FROM,
                         ranges.size() == 1
                                 ? "0 in the first range"
-                                : "a multiple of this tick size and of the one before, above the range"
-                                        + " before and below 2^31 steps");
+                                : "a multiple of both this tick size and the previous one," + " above the previous range and below 2^31 steps");
             }
         }
         return new TickTable(ranges);

@@ -45,7 +45,7 @@ public final class Rejections {
             case NOTHING_TO_BORROW ->
                 problem(reason, ". It can lend " + amount(allowed, buy ? instrument.quote() : instrument.base()));
             case INSUFFICIENT_MARGIN ->
-                problem(reason, allowed > 0 ? ". The initial margin lacks " + amount(allowed, currency) : "");
+                problem(reason, allowed > 0 ? ". The initial margin shortfall is " + amount(allowed, currency) : "");
             default -> problem(reason, allowed, instrument, buy);
         };
     }
@@ -105,7 +105,7 @@ public final class Rejections {
         if (phase == Phase.HALTED && instrument.bounds().queueOrders() != 0) {
             return Problem.of(
                             ErrorCode.PHASE_REFUSES_ORDERS,
-                            "The instrument takes no market order while it is halted" + halt)
+                            "Market orders are not accepted while the instrument is halted" + halt)
                     .field("type");
         }
         return phase == Phase.HALTED || phase == Phase.CLOSED

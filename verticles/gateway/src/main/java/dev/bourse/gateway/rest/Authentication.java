@@ -44,7 +44,7 @@ public final class Authentication {
                 headers.get("Bourse-Nonce"),
                 headers.get("Bourse-Signature"));
         if (authorization != null && signed.isPresent()) {
-            throw invalidToken("A request needs an access token or a signature, not both");
+            throw invalidToken("Send either an access token or a signature, not both");
         }
         if (signed.isPresent()) {
             return signatures.principal(signed.get(), method, target, body, from, nowMillis);
@@ -56,7 +56,7 @@ public final class Authentication {
     public Principal token(String token, long nowMillis) {
         return sessions.principal(token, nowMillis)
                 .orElseThrow(
-                        () -> invalidToken("The access token is not valid or has expired, or its session has ended"));
+                        () -> invalidToken("The access token is invalid or has expired, or its session has ended"));
     }
 
     /** The caller of a signed login, which has no body. */
@@ -90,7 +90,7 @@ public final class Authentication {
     /** The caller with the given value of the header {@code Authorization}. */
     Principal bearer(String authorization, long nowMillis) {
         if (!authorization.startsWith(BEARER)) {
-            throw invalidToken("Authorization must be 'Bearer' and an access token");
+            throw invalidToken("Authorization must be 'Bearer' followed by an access token");
         }
         String token = authorization.substring(BEARER.length());
         return services.apply(token).orElseGet(() -> token(token, nowMillis));
@@ -104,7 +104,7 @@ public final class Authentication {
         if (key == null || timestamp == null || nonce == null || signature == null) {
             throw Problem.of(
                             ErrorCode.INVALID_SIGNATURE,
-                            "A signed request needs Bourse-Key, Bourse-Timestamp, Bourse-Nonce and Bourse-Signature")
+                            "A signed request requires Bourse-Key," + " Bourse-Timestamp, Bourse-Nonce and Bourse-Signature")
                     .field("Bourse-Signature");
         }
         return Optional.of(new Signed(key, timestamp, nonce, signature));

@@ -118,7 +118,7 @@ public final class GatewayApi {
         if (known || (status >= 400 && status < 500)) {
             Responses.fail(context);
         } else {
-            Responses.fail(context, Problem.of(ErrorCode.MALFORMED_BODY, "The body is incomplete or violates HTTP"));
+            Responses.fail(context, Problem.of(ErrorCode.MALFORMED_BODY, "The body is incomplete or is not valid HTTP"));
         }
     }
 
@@ -219,6 +219,6 @@ public final class GatewayApi {
 
     private static Counter count(Telemetry telemetry, Call call, String outcome) {
         return telemetry.counter(
-                "gateway.calls", "REST calls by outcome", "call", call.operation(), "outcome", outcome);
+                "gateway.calls", "REST requests by outcome", "call", call.operation(), "outcome", outcome);
     }
 }

@@ -99,7 +99,7 @@ final class Uploads {
                     upload,
                     Problem.of(
                                     ErrorCode.TOO_MANY_REQUESTS,
-                                    "Too many uploads are unfinished, and this was the oldest. Retry the request")
+                                    "Too many uploads are in progress, so the oldest was aborted. Retry the request")
                             .retryAfter(1));
             ConnectionGuard.of(upload).abort();
         }

@@ -26,15 +26,14 @@ import org.slf4j.LoggerFactory;
  */
 public record Mismatch(String finding, String cure, String code) {
     private static final Logger LOG = LoggerFactory.getLogger(Mismatch.class);
-    private static final String PUT_BACK = "Put the right one back, or restore a backup with ./bourse restore";
+    private static final String PUT_BACK = "Put the original back, or restore a backup with ./bourse restore";
 
     /** The gateway's secret is not that of the users in the database. */
     public static Mismatch ofSecret(String database, String fingerprint, Path file, boolean missing) {
         return new Mismatch(
-                "the users in the database " + database + " belong to gateways with another secret, and " + file
-                        + (missing ? " does not exist" : " is not theirs"),
-                "Use their file in gateway.secret-file, from another gateway or from the backup. Without it, sessions,"
-                        + " API keys, second factors, destinations and identity documents are lost",
+                "the users in database " + database + " were created with a different gateway secret, and " + file
+                        + (missing ? " does not exist" : " does not match it"),
+                "Set gateway.secret-file to the original secret, copied from another gateway or a backup." + " Without it, sessions, API keys, 2FA enrolments," + " destinations and identity documents are lost",
                 code("secret", fingerprint));
     }
 
@@ -44,7 +43,7 @@ public record Mismatch(String finding, String cure, String code) {
         return switch (journal.locate(stored, found.output())) {
             case Timelines.Foreign other ->
                 Optional.of(new Mismatch(
-                        store.name() + " belongs to " + stored.describe() + ", but the journal is that of "
+                        store.name() + " belongs to " + stored.describe() + ", but the journal belongs to "
                                 + journal.describe() + ", with " + output
                                 + " outputs. One of them was deleted or replaced",
                         PUT_BACK,
@@ -70,16 +69,16 @@ public record Mismatch(String finding, String cure, String code) {
                                         output,
                                         journal.current().number())
                         + " old copy",
-                "Put the newest journal back. To go on from this one, start all nodes with --exchange.timeline="
+                "Put the latest journal back. To continue from this one, start all nodes with --exchange.timeline="
                         + (Math.max(timeline, journal.current().number()) + 1),
                 "");
     }
 
     /** The journal has recorded a different store of this kind. */
     static Mismatch ofOtherStore(CheckedStore store, State found, long expected) {
-        String state = found.timelines().all().isEmpty() ? " is new" : " has the id " + Timelines.name(found.id());
+        String state = found.timelines().all().isEmpty() ? " is new" : " has ID " + Timelines.name(found.id());
         return new Mismatch(
-                store.name() + state + ", but the exchange has worked with one that has the id "
+                store.name() + state + ", but the exchange expects ID "
                         + Timelines.name(expected) + ". It was deleted or replaced",
                 PUT_BACK,
                 code(store.kind(), found.id(), expected));
@@ -105,12 +104,12 @@ public record Mismatch(String finding, String cure, String code) {
         return new StartFailure(finding + ". " + cure
                 + (code.isEmpty()
                         ? ""
-                        : ". To go on with this one and lose the rest, start with --gateway.accept=" + code));
+                        : ". To continue with this store and accept the" + " data loss, start with --gateway.accept=" + code));
     }
 
     /** Logs that an operator has accepted it, and returns the entry for the audit log. */
     public AuditEntry accept(Clock clock) {
-        LOG.warn("going on because of gateway.accept={}: {}", code, finding);
+        LOG.warn("continuing because of gateway.accept={}: {}", code, finding);
         return AuditEntry.ofGateway(
                 clock.millis(),
                 "acceptStore",

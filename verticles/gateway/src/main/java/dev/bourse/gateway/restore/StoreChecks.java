@@ -117,7 +117,7 @@ public final class StoreChecks {
                         gateway.telemetry()
                                 .gauge(
                                         "gateway.store.mismatch",
-                                        "1 if a store was deleted, replaced or put back while the gateway ran",
+                                        "1 if a store was deleted, replaced or rolled" + " back while the gateway was running",
                                         () -> unfit ? 1 : 0,
                                         "store",
                                         store.kind().name().toLowerCase(Locale.ROOT));
@@ -142,7 +142,7 @@ public final class StoreChecks {
             } else if (essential) {
                 exchange.refuse(String.valueOf(failure.getMessage()));
             } else if (!unfit) {
-                LOG.error("trading goes on, but the next start will fail: {}", failure.getMessage());
+                LOG.error("trading continues, but the next start will fail: {}", failure.getMessage());
             }
             unfit |= failure instanceof StartFailure;
         }

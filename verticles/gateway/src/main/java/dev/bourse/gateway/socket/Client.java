@@ -66,7 +66,7 @@ public final class Client implements EventSink {
     void checkTimers(long nowMillis) {
         long seconds = session.cancelSeconds();
         if (seconds > 0 && nowMillis - receivedMillis > seconds * 1_000) {
-            close(SILENT, "no message for " + seconds + " s, the orders are cancelled");
+            close(SILENT, "no message for " + seconds + " s, cancelling orders");
         }
         if (connection.isClosed()) {
             session.end();

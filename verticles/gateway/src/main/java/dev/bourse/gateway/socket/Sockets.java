@@ -104,10 +104,10 @@ public final class Sockets implements SocketServer.Service<Client> {
     public void check(Client client, long nowMillis) {
         if (!client.session().isLoggedIn()) {
             if (nowMillis - client.openedMillis() > loginTimeout.toMillis()) {
-                client.close(WebSocketConnection.NOT_LOGGED_IN, "no login in time");
+                client.close(WebSocketConnection.NOT_LOGGED_IN, "login timed out");
             }
         } else if (client.isExpired(clock.millis()) || !authentication.isValid(client.principal(), clock.millis())) {
-            client.close(WebSocketConnection.SESSION_ENDED, "the session or key has ended, log in again and resume");
+            client.close(WebSocketConnection.SESSION_ENDED, "the session or key is no longer valid, log in again and resume");
         } else {
             client.sendHeartbeat(clock.millis());
         }
@@ -137,7 +137,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         Principal principal = rateLimiter.logIn(client.address(), () -> authenticate(client, message, now));
         long expires = message.has("token") ? authentication.expiryMillis(message.text("token", 1_024), now) : 0;
         if (client.session().isLoggedIn() && !client.principal().user().equals(principal.user())) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "A connection belongs to one user. Open another one");
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "This connection is logged in as another user. Open a new connection");
         }
         client.logIn(principal, rateLimiter.party(principal, client.address()), expires);
         return Reply.ok(new JsonObject()
@@ -178,7 +178,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         Call call = Call.of(operation)
                 .filter(calls::has)
                 .orElseThrow(
-                        () -> Problem.of(ErrorCode.UNKNOWN_OPERATION, "The call '" + operation + "' does not exist")
+                        () -> Problem.of(ErrorCode.UNKNOWN_OPERATION, "Operation '" + operation + "' does not exist")
                                 .field("call"));
         return calls.answer(
                 call,

@@ -98,7 +98,7 @@ public final class EventStreams {
         if (after < forgotten) {
             throw Problem.of(
                             ErrorCode.NO_LONGER_KEPT,
-                            "Events up to " + forgotten + " are no longer stored. Continue after them")
+                            "Events up to " + forgotten + " are no longer stored. Resume after that sequence")
                     .field("after");
         }
     }
@@ -117,13 +117,13 @@ public final class EventStreams {
         if (timeline != 0 && !timelines.includes(timeline, after)) {
             throw Problem.of(
                             ErrorCode.EXCHANGE_RESTORED,
-                            "Sequence %d of timeline %d is lost. Timeline %d has begun after sequence %d, so read the"
+                            ("Sequence %d of timeline %d was lost." + " Timeline %d began after sequence %d, so reload the")
                                             .formatted(
                                                     after,
                                                     timeline,
                                                     timelines.current().number(),
                                                     timelines.current().fork())
-                                    + " account and its orders again")
+                                    + " account and its orders")
                     .field("after");
         }
     }
@@ -133,7 +133,7 @@ public final class EventStreams {
         if (exchange.model().applied() < after && accounts.isOfApplicant(account)) {
             return Future.failedFuture(Problem.of(
                             ErrorCode.MODEL_BEHIND,
-                            "This gateway has not reached sequence %d, its newest is %d"
+                            "This gateway has not reached sequence %d, its latest is %d"
                                     .formatted(after, exchange.model().applied()))
                     .field("after")
                     .retryAfter(1));
@@ -144,7 +144,7 @@ public final class EventStreams {
                     if (after > answer.lastOutput()) {
                         throw Problem.of(
                                         ErrorCode.SEQUENCE_AHEAD,
-                                        "Sequence %d has not been reached yet, the newest is %d"
+                                        "Sequence %d has not been reached yet, the latest is %d"
                                                 .formatted(after, answer.lastOutput()))
                                 .field("after");
                     }

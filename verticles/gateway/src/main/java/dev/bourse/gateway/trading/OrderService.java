@@ -226,7 +226,7 @@ public final class OrderService {
         if (!order.repeats(existing.placed())) {
             throw Problem.of(
                             ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
-                            "The account used the client order id for another order, " + existing.id())
+                            "The client order ID is already used by order " + existing.id())
                     .field("clientOrderId");
         }
         return existing;

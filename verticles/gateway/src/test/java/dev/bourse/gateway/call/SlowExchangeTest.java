@@ -153,7 +153,7 @@ class SlowExchangeTest {
             context.runOnContext(now -> exchange.begin(market, Promise.promise()::future));
             exchange.declared().otherwiseEmpty().await();
 
-            assertThat(exchange.failure()).contains("a restore has abandoned output");
+            assertThat(exchange.failure()).contains("a restore discarded output");
         }
     }
 

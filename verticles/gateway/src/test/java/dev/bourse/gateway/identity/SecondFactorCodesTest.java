@@ -117,7 +117,7 @@ class SecondFactorCodesTest {
                 .hasMessageContaining("not valid");
         assertThatThrownBy(() -> confirm(ANN, "no token!", code(0))).hasMessageContaining("not valid");
         assertThatThrownBy(() -> confirm(ANN, factor.secret(), code(0))).hasMessageContaining("not valid");
-        assertThatThrownBy(() -> confirm(ANN, enrolment.token(), code(5))).hasMessageContaining("code is wrong");
+        assertThatThrownBy(() -> confirm(ANN, enrolment.token(), code(5))).hasMessageContaining("code is incorrect");
         now += 15 * 60_000;
         assertThatThrownBy(() -> confirm(ANN, enrolment.token(), code(0))).hasMessageContaining("expired");
     }

@@ -97,7 +97,7 @@ public final class LauncherApplication {
                     0, RLIMIT_CORE, arena.allocate(JAVA_LONG, 2).address());
             Files.writeString(Path.of("/proc/self/oom_score_adj"), "1000");
         } catch (IOException refused) {
-            System.out.println("the limits stay as they are: " + refused.getMessage());
+            System.out.println("cannot set resource limits: " + refused.getMessage());
         }
     }
 

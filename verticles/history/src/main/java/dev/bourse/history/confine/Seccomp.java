@@ -61,7 +61,7 @@ final class Seccomp {
             MemorySegment header = arena.allocateFrom(JAVA_LONG, filter.length, instructions.address());
             long thread = SystemCall.SECCOMP.call(SET_MODE_FILTER, ALL_THREADS, header.address());
             if (thread != 0) {
-                throw new IOException("seccomp fails for the thread " + thread);
+                throw new IOException("seccomp failed for thread " + thread);
             }
         }
     }

@@ -39,7 +39,7 @@ public final class QueryException extends RuntimeException {
     static QueryException resultTooLarge() {
         return new QueryException(
                 Reason.TOO_EXPENSIVE,
-                "the result has more than " + (MAX_RESULT_BYTES >> 20) + " MB, select fewer rows or columns");
+                "the result exceeds " + (MAX_RESULT_BYTES >> 20) + " MB, select fewer rows or columns");
     }
 
     /** Why the query failed. */

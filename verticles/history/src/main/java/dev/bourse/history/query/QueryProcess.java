@@ -90,8 +90,7 @@ public final class QueryProcess implements AutoCloseable {
         if (!user.trusted() && !child.unconfined.isEmpty()) {
             throw new QueryException(
                     QueryException.Reason.UNCONFINED,
-                    "Only operators may query here, because the server's operating system cannot keep a query from"
-                            + " writing files");
+                    "Only operators can run queries, because the server's" + " operating system cannot prevent a query from writing files");
         }
         // A query can make DuckDB print what looks like an answer, but it cannot guess the id.
         String id = UUID.randomUUID().toString();
@@ -152,8 +151,7 @@ public final class QueryProcess implements AutoCloseable {
         }
         if (!child.unconfined.isEmpty()) {
             LOG.warn(
-                    "only operators may query the history, because the system cannot confine queries: {}. {}It needs"
-                            + " Linux 5.13 or newer with Landlock and seccomp",
+                    "only operators may query the history, because the system cannot confine queries: {}." + " {}Confinement requires Linux 5.13 or newer with Landlock and seccomp",
                     child.unconfined,
                     child.remarks);
         }
@@ -204,7 +202,7 @@ public final class QueryProcess implements AutoCloseable {
             }
             if (ended) {
                 throw new IOException(
-                        "the process for queries ended with code " + process.exitValue() + ". " + child.remarks);
+                        "the query process exited with code " + process.exitValue() + ". " + child.remarks);
             }
             if (megabytes(process) > limits.megabytes() + OWN_MEGABYTES) {
                 throw QueryException.tooLarge(limits);

@@ -100,7 +100,7 @@ final class QuerySandbox implements AutoCloseable {
                     throw new QueryException(Reason.INVALID, "only one SELECT is allowed, not " + parsed.getInt(3));
                 }
                 if (parsed.getBoolean(5)) {
-                    throw new QueryException(Reason.INVALID, "only one SELECT is allowed, and nothing in it may write");
+                    throw new QueryException(Reason.INVALID, "only one SELECT is allowed, and it must be read-only");
                 }
             }
         }

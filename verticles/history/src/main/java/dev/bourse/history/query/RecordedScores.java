@@ -212,7 +212,7 @@ public final class RecordedScores implements AutoCloseable {
     private void scan(String sql, Consumer<Cells> reader) throws IOException {
         if (closed) {
             database.close();
-            throw new IOException("the history is shutting down");
+            throw new IOException("the history service is shutting down");
         }
         database.scan(sql, limits, row -> {
             reader.accept(new Cells(row));

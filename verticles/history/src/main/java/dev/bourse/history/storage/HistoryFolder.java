@@ -53,9 +53,9 @@ public record HistoryFolder(Path path) {
         Path file = journal(table.wireName()).resolve(COLUMNS);
         String found = Files.exists(file) ? Files.readString(file) : "unknown";
         if (!found.equals(columns(table)) && !journalNames(table.wireName()).isEmpty()) {
-            throw new IOException("the table " + table.wireName() + " in '" + path + "' has the columns (" + found
-                    + "), and this version needs (" + columns(table)
-                    + "), use the version that wrote it, or another folder");
+            throw new IOException("table " + table.wireName() + " in '" + path + "' has columns (" + found
+                    + "), but this version requires (" + columns(table)
+                    + "). Use the version that wrote it, or another directory");
         }
     }
 

@@ -163,7 +163,7 @@ public final class Journal implements Closeable {
             }
             if (length == size) {
                 channel.close();
-                throw new IOException(file + " has no position, move it away to begin a new history");
+                throw new IOException(file + " has no saved position. Move it aside to start a new history");
             }
         }
     }

@@ -123,7 +123,7 @@ class ConfinementIT {
         try (QueryProcess process =
                 new QueryProcess(history(), 0, command -> command.subList(command.indexOf("--") + 1, command.size()))) {
             assertThatThrownBy(() -> process.query(EVE, "SELECT 1", LIMITS))
-                    .hasMessageStartingWith("Only operators may query here");
+                    .hasMessageStartingWith("Only operators can run queries");
             assertThat(rows(process, new User("operator", true), "SELECT 1")).isEqualTo("[[1]]");
         }
     }

@@ -22,24 +22,24 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code bourse multicast}: follows the feed and prints its gaps. */
 @Command(
         name = "multicast",
-        description = "Follows the multicast feed of market data on both lines, and shows its gaps.",
+        description = "Subscribes to both lines of the multicast market data feed and reports gaps.",
         footer = "The exit code is 1 if events were lost or a sector had no heartbeat.")
 public final class MulticastCommand implements Callable<Integer> {
 
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    @Option(names = "--sectors", split = ",", paramLabel = "N", description = "Numbers of sectors. Default: all.")
+    @Option(names = "--sectors", split = ",", paramLabel = "N", description = "Sector numbers. Default: all.")
     private List<Integer> chosen = new ArrayList<>();
 
     @Option(
             names = "--line",
             paramLabel = "GROUP,REQUESTS,INTERFACE",
             converter = Line.class,
-            description = "Addresses of a sender, once for each. Default: lines A and B of this machine.")
+            description = "A sender's addresses. Repeat for each sender. Default: lines A and B on this machine.")
     private List<MulticastChannels> lines = new ArrayList<>(
             List.of(MulticastChannels.DefaultLine.A.channels(), MulticastChannels.DefaultLine.B.channels()));
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Ends after this time. Default: never.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Exit after this time. Default: never.")
     private long seconds = Long.MAX_VALUE;
 
     private final List<FollowedSector> sectors = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class MulticastCommand implements Callable<Integer> {
             String[] parts = text.split(",", -1);
             if (parts.length != 3) {
                 throw new TypeConversionException(
-                        "'" + text + "' is not like 224.20.30.39:40456,localhost:40457,localhost");
+                        "'" + text + "' must have the form 224.20.30.39:40456,localhost:40457,localhost");
             }
             return new MulticastChannels(parts[0], parts[1], parts[2]);
         }

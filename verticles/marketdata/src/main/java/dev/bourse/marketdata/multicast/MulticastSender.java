@@ -75,7 +75,7 @@ public final class MulticastSender implements MarketReader.Sender {
     public void measure(Telemetry telemetry) {
         telemetry.gauge("marketdata.multicast.sent", "messages sent by multicast", sent::get);
         telemetry.gauge("marketdata.multicast.requests", "retransmission requests received", requested::get);
-        telemetry.gauge("marketdata.multicast.limited", "requests of receivers above their rate", limited::get);
+        telemetry.gauge("marketdata.multicast.limited", "Receiver requests that exceeded the rate limit", limited::get);
     }
 
     @Override

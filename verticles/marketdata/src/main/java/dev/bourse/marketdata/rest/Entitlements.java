@@ -67,7 +67,7 @@ public final class Entitlements {
             throw Problem.of(
                             ErrorCode.NOT_ENTITLED,
                             "A depth of " + wanted
-                                    + " needs an entitlement: a key or an access token in the Authorization header")
+                                    + " requires an entitlement: a key or an access token in the Authorization header")
                     .field("depth")
                     .allowed("1 to " + depth);
         }

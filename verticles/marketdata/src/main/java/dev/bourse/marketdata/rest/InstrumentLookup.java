@@ -34,7 +34,7 @@ public final class InstrumentLookup {
                 .orElseThrow(
                         () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
                                 .field("symbol")
-                                .allowed("a symbol of /v1/marketdata/instruments"));
+                                .allowed("a symbol listed by /v1/marketdata/instruments"));
     }
 
     /** See {@link LatestSnapshots#generation}. */

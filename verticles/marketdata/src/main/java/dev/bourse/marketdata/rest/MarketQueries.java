@@ -114,9 +114,9 @@ public final class MarketQueries {
                 })
                 .map(found -> {
                     if (found.books.isEmpty() && !found.complete) {
-                        throw Problem.of(ErrorCode.NO_LONGER_KEPT, "Books of that time are no longer available")
+                        throw Problem.of(ErrorCode.NO_LONGER_KEPT, "Order books for that time are no longer available")
                                 .field("startTime")
-                                .allowed("a time since the oldest available book");
+                                .allowed("a time no earlier than the oldest available order book");
                     }
                     return MarketDataDocuments.books(of, found.books, found.complete, depth);
                 });
@@ -275,7 +275,7 @@ public final class MarketQueries {
                         new DeliveryOptions().setSendTimeout(HISTORY_TIMEOUT_MILLIS))
                 .map(answer -> answer.body().stream().map(fields -> CandleJson.decode((JsonArray) fields)))
                 .map(older -> new Series(Stream.concat(older, newer.stream()).toList(), true))
-                .onFailure(failure -> LOG.debug("the history has not answered {}", request, failure))
+                .onFailure(failure -> LOG.debug("the history service did not respond to {}", request, failure))
                 .otherwise(new Series(newer, false));
     }
 

@@ -106,7 +106,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
     public void check(Client client, long nowMillis) {
         int depth = client.session.maxDepth();
         if (client.generation != lookup.generation()) {
-            client.connection.close(RESTART, "the exchange was restored, connect and subscribe again");
+            client.connection.close(RESTART, "the exchange was restored, reconnect and resubscribe");
         } else if (depth > Entitlements.PUBLIC_DEPTH
                 && depth > client.grant.get().depth()) {
             client.connection.close(

@@ -328,7 +328,7 @@ public final class Replica implements ExchangeModel, ListingListener, OrderListe
     private <T> T known(Map<Integer, T> table, int id, String what) {
         T found = table.get(id);
         if (found == null) {
-            throw new IllegalStateException("output " + number + " names " + what + " " + id + ", which is unknown");
+            throw new IllegalStateException("output " + number + " refers to unknown " + what + " " + id);
         }
         return found;
     }
@@ -370,7 +370,7 @@ public final class Replica implements ExchangeModel, ListingListener, OrderListe
         private ReplicaAsset known(int id) {
             @Nullable ReplicaAsset found = assets.get(id);
             if (found == null) {
-                throw new SnapshotException("the snapshot names asset " + id + ", which it does not have");
+                throw new SnapshotException("the snapshot refers to unknown asset " + id);
             }
             return found;
         }

@@ -498,14 +498,14 @@ public final class ReportingModel
     TradedInstrument instrument(int id) {
         TradedInstrument found = instruments.get(id);
         if (found == null) {
-            throw new IllegalStateException("output " + number + " names instrument " + id + ", which is unknown");
+            throw new IllegalStateException("output " + number + " refers to unknown instrument " + id);
         }
         return found;
     }
 
     private ReportedOrder changed(long id) {
         ReportedOrder order = Objects.requireNonNull(
-                orders.get(id), () -> "output " + number + " names order " + id + ", which is not open");
+                orders.get(id), () -> "output " + number + " refers to order " + id + ", which is not open");
         batch.change(order);
         return order;
     }

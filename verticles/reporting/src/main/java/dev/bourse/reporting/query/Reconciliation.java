@@ -60,7 +60,7 @@ public final class Reconciliation {
     private Future<Result> compare(boolean all, int limit, Duration timeLimit) {
         Future<ExchangeBalances> stated = vertx.executeBlocking(this::read, false)
                 .recover(failure -> Future.failedFuture(Problem.of(
-                        ErrorCode.UNAVAILABLE, "The state of the exchange cannot be read: " + failure.getMessage())));
+                        ErrorCode.UNAVAILABLE, "The exchange's state cannot be read: " + failure.getMessage())));
         return stated.compose(known -> CATCH_UP.call(vertx, Problem.class::isInstance, () -> reached(known)))
                 .compose(known -> {
                     Tuple values = Tuple.wrap(known.balances.arrays())
@@ -87,15 +87,15 @@ public final class Reconciliation {
             if (!position.timelines().upTo(known.output).equals(known.timelines) && position.output() >= known.output) {
                 throw Problem.of(
                                 ErrorCode.MODEL_BEHIND,
-                                "The reports are those of "
-                                        + position.timelines().describe() + ", and the nodes have "
+                                "The reports belong to "
+                                        + position.timelines().describe() + ", but the nodes are running "
                                         + known.timelines.describe())
                         .retryAfter(1);
             }
             if (position.output() < known.output) {
                 throw Problem.of(
                                 ErrorCode.MODEL_BEHIND,
-                                "The reports have output " + position.output() + ", and the exchange " + known.output
+                                "The reports are at output " + position.output() + ", but the exchange is at " + known.output
                                         + ". Retry in a moment")
                         .retryAfter(1);
             }

@@ -97,7 +97,7 @@ public final class TaxReport {
             if (rows.size() == filter.limit()) {
                 throw Problem.of(
                                 ErrorCode.INVALID_PARAMETER,
-                                "The period has more than " + filter.limit() + " sold lots. Choose a shorter one")
+                                "The period has more than " + filter.limit() + " sold lots. Choose a shorter period")
                         .field("startTime");
             }
             rows.add(gain);

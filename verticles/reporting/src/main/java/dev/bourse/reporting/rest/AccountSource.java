@@ -70,7 +70,7 @@ public interface AccountSource {
             case 403 ->
                 Problem.of(ErrorCode.NOT_ALLOWED, answer.getString("detail")).field("account");
             case 409 -> Problem.of(ErrorCode.NO_ACCOUNT);
-            default -> Problem.of(ErrorCode.UNAVAILABLE, "The gateway does not say which account the user has");
+            default -> Problem.of(ErrorCode.UNAVAILABLE, "The user's account could not be fetched from the gateway");
         };
     }
 }

@@ -63,7 +63,7 @@ public final class ReportingApi {
                 if (stored.isEmpty() && !inMemory.containsKey(operation)) {
                     throw Problem.of(
                             ErrorCode.NOT_CONFIGURED,
-                            "This process has no database, and only answers /v1/reports/live");
+                            "This process has no database and only serves /v1/reports/live");
                 }
                 return operations.answer(operation, context);
             }));
@@ -82,7 +82,7 @@ public final class ReportingApi {
             if (role != Role.OPERATOR && role != Role.AUDITOR) {
                 throw Problem.of(
                         ErrorCode.NOT_ALLOWED,
-                        "The role " + role.wireName() + " may not make this call, which needs operator or auditor");
+                        "The " + role.wireName() + " role cannot use this endpoint, which requires operator or auditor");
             }
             return handler.answer(request);
         };

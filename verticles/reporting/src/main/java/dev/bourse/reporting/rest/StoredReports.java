@@ -136,7 +136,7 @@ public final class StoredReports {
 
     private static int required(OptionalInt account, String operation) {
         return account.orElseThrow(
-                () -> Problem.of(ErrorCode.MISSING_PARAMETER, operation + " needs the parameter account")
+                () -> Problem.of(ErrorCode.MISSING_PARAMETER, operation + " requires the account parameter")
                         .field("account"));
     }
 

@@ -75,7 +75,7 @@ public final class ReportWriter {
         restart = onOpen;
         database.start().onComplete(migrated -> connect(), failure -> {
             state = String.valueOf(failure.getMessage());
-            LOG.error("no reports are written: {}", state);
+            LOG.error("not writing reports: {}", state);
         });
     }
 
@@ -210,7 +210,7 @@ public final class ReportWriter {
                         load(fresh);
                     } else {
                         connection = null;
-                        state = "another process writes the reports";
+                        state = "another process is writing the reports";
                         output = 0;
                         time = 0;
                         fresh.close();

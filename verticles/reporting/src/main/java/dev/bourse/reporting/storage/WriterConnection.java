@@ -146,7 +146,7 @@ final class WriterConnection implements ReportDatabase.Connection {
                 .compose(dropped -> call(
                         Statements.DROP_MARKED_ORDERS, today - retention.age().toDays()))
                 .onFailure(failure -> LOG.warn(
-                        "maintenance of the partitions failed, it is repeated in an hour: {}", failure.getMessage()))
+                        "partition maintenance failed, retrying in an hour: {}", failure.getMessage()))
                 .otherwiseEmpty());
     }
 

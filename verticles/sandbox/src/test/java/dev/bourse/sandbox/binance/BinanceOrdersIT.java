@@ -471,7 +471,7 @@ type=market&quantity=1 | -1116
         assertThat(send.apply(form.substring(0, signature)
                                 + form.substring(signature).toUpperCase(Locale.ROOT))
                         .text())
-                .contains("-1022", "came before");
+                .contains("-1022", "Duplicate request");
         wallMillis.incrementAndGet();
         assertThat(send.apply(form).error()).startsWith("400 -1021");
     }
@@ -508,7 +508,7 @@ type=market&quantity=1 | -1116
                 assertThat(each.call("SUBSCRIBE", names).getString("msg")).isNull());
         Messages further = caller.connect("/ws");
 
-        assertThat(further.call("SUBSCRIBE", names).getString("msg")).contains("an address can have 2048 streams");
+        assertThat(further.call("SUBSCRIBE", names).getString("msg")).contains("an IP address can have at most 2048 streams");
         assertThat(caller.connect("/ws/ethusdt@trade").next().getInteger("closed"))
                 .isEqualTo(1008);
         full.getFirst().call("UNSUBSCRIBE", names);

@@ -79,8 +79,8 @@ class BinancePairsIT {
     void whatIsNotListedOrObeyedIsSaid() {
         assertThat(VenuePairs.read(file, List.of()).notes())
                 .containsExactly(
-                        file + ": left out, because the status is BREAK: OLDUSDT",
-                        file + ": not obeyed are the filters: T_PLUS_SELL",
+                        file + ": skipped, because the status is BREAK: OLDUSDT",
+                        file + ": these filters are not enforced: T_PLUS_SELL",
                         file + ": left out, because symbol must be 1 to 16 letters, digits, '.', '_' or '-': 测试USDT");
         assertThat(alice.get("ticker/24hr").list())
                 .hasSize(35)

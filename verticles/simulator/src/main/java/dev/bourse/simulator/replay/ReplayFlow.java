@@ -134,7 +134,7 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
      */
     public static ReplayFlow fromJoining(MarketRecording recording, double speed) {
         if (!(speed > 0)) {
-            throw new IllegalArgumentException("speed must be more than 0, but is " + speed);
+            throw new IllegalArgumentException("speed must be above 0, but is " + speed);
         }
         return new ReplayFlow(recording, speed);
     }

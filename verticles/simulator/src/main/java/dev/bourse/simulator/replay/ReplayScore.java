@@ -17,12 +17,12 @@ public record ReplayScore(long ofVenue, long reproduced, long unscored, long oth
     /** The line for a report. */
     public String sentence() {
         String score = ofVenue == 0
-                ? "No score, because the files have no trades of the venue that could test the matching."
+                ? "No score, because the files contain no venue trades to compare the matching against."
                 : String.format(Locale.ROOT, "Matching reproduced %,d of the venue's %,d trades.", reproduced, ofVenue);
         return score
-                + (unscored == 0 ? "" : String.format(Locale.ROOT, " Played without a test: %,d.", unscored))
+                + (unscored == 0 ? "" : String.format(Locale.ROOT, " Replayed but not scored: %,d.", unscored))
                 + (other == 0 ? "" : String.format(Locale.ROOT, " Other trades: %,d.", other))
-                + (withOwn == 0 ? "" : String.format(Locale.ROOT, " Trades with own orders: %,d.", withOwn))
-                + (refused == 0 ? "" : String.format(Locale.ROOT, " Orders that the exchange refused: %,d.", refused));
+                + (withOwn == 0 ? "" : String.format(Locale.ROOT, " Trades against your orders: %,d.", withOwn))
+                + (refused == 0 ? "" : String.format(Locale.ROOT, " Orders rejected by the exchange: %,d.", refused));
     }
 }

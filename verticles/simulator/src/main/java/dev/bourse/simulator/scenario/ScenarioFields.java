@@ -140,7 +140,7 @@ public final class ScenarioFields {
     }
 
     Duration duration(String name, String min, String max) {
-        return value(name, "a time from " + min + " to " + max + ", such as 90s, 45m or 2h", text -> {
+        return value(name, "a duration from " + min + " to " + max + ", such as 90s, 45m or 2h", text -> {
                     try {
                         return Optional.of(Durations.parse(text))
                                 .filter(each -> each.compareTo(Durations.parse(min)) >= 0

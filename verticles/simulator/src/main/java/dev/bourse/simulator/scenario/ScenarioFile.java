@@ -121,7 +121,7 @@ public final class ScenarioFile {
             if (lines.get(index)
                     .chars()
                     .anyMatch(each -> each == 0xFFFD || (each != '\t' && Character.isISOControl(each)))) {
-                throw new IllegalArgumentException(name + ":" + (index + 1) + ": this is not text in UTF-8");
+                throw new IllegalArgumentException(name + ":" + (index + 1) + ": not valid UTF-8");
             }
         }
         List<String> faults = new ArrayList<>();
@@ -132,7 +132,7 @@ public final class ScenarioFile {
                 .map(file -> extension.complete(file, file.scenario()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(faults.stream().limit(MAX_FAULTS).collect(Collectors.joining("\n"))
-                    + (faults.size() > MAX_FAULTS ? "\nand " + (faults.size() - MAX_FAULTS) + " more faults" : ""));
+                    + (faults.size() > MAX_FAULTS ? "\nand " + (faults.size() - MAX_FAULTS) + " more errors" : ""));
         }
         return scenario.orElseThrow();
     }
@@ -169,8 +169,8 @@ public final class ScenarioFile {
         }
         Optional<List<Entry>> items = entry.items().filter(list -> list.size() >= min && list.size() <= max);
         if (items.isEmpty()) {
-            faults.add(file.at(entry.line()) + section + " is not a list of " + min + " to " + max
-                    + " entries, each of which begins with '-'");
+            faults.add(file.at(entry.line()) + section + " must be a list of " + min + " to " + max
+                    + " entries, each starting with '-'");
         }
         return items.orElse(List.of()).stream()
                 .map(item -> new ScenarioFields(file::at, item, "an entry of " + section, faults::add))
@@ -207,7 +207,7 @@ public final class ScenarioFile {
         stock = extension.stock(fields, stock);
         fields.refuseOthers();
         if (given.isPresent() && stocks.putIfAbsent(symbol, stock) != null) {
-            fields.fault("symbol", symbol + " is listed twice, list it once");
+            fields.fault("symbol", symbol + " is listed more than once");
         }
     }
 
@@ -236,8 +236,7 @@ public final class ScenarioFile {
         if (mix.large() + mix.noise() < mix.weights() / 10 || mix.weights() == 0) {
             fields.fault(
                     "noise",
-                    "large and noise must together be at least a tenth of all traders. Market makers need them to get"
-                            + " rid of their inventory");
+                    "large and noise must together be at least a tenth of all traders." + " Market makers need them to offload their inventory");
         }
         return mix;
     }
@@ -284,7 +283,7 @@ public final class ScenarioFile {
                 .filter(symbol -> !stocks.containsKey(symbol))
                 .forEach(symbol -> fields.fault(
                         "symbols",
-                        "symbols must be instruments of the scenario, but include " + ScenarioFields.shown(symbol)));
+                        "symbols must be instruments in the scenario, but include " + ScenarioFields.shown(symbol)));
         List<String> sectors =
                 stocks.values().stream().map(CrowdStock::sector).distinct().toList();
         fields.value("sector", "one of " + sectors, text -> Optional.of(text).filter(sectors::contains))

@@ -464,7 +464,7 @@ class ReplayFlowTest {
             Market market = play(ask(0, 1, 100, 10), new BookEvent.Taking(at(0), 0, true, 100, 4, fills, false));
 
             assertThat(market.after(0).flow.score().sentence())
-                    .isEqualTo("Matching reproduced 0 of the venue's 1 trades. Played without a test: 1.");
+                    .isEqualTo("Matching reproduced 0 of the venue's 1 trades. Replayed but not scored: 1.");
         }
 
         @Test

@@ -83,7 +83,7 @@ class ScenarioFileTest {
         kind: crash    | kind: halt        | 14: the field percent is not allowed here
         at: 90m        | at: 10:30         | 14: at must be a time from 0s to 24h
         percent: 12.5  | percent: -12.5    | 14: percent must be a number from 0.01 to 90, but is '-12.5'
-        sector: Chips, | symbols: [OFF],   | 14: symbols must be instruments of the scenario, but include OFF
+        sector: Chips, | symbols: [OFF],   | 14: symbols must be instruments in the scenario, but include OFF
         sector: Chips, | symbols: [],      | 14: symbols must be a list of names
         Down}          | Down              | 15: this is not YAML
         """)
@@ -124,7 +124,7 @@ class ScenarioFileTest {
     void aFileThatIsMissingOrNoTextIsRefused(@TempDir Path folder) throws IOException {
         Path binary = Files.write(folder.resolve("b.yaml"), new byte[] {'a', '\n', -1, 0});
 
-        assertThatThrownBy(() -> ScenarioFile.read(binary)).hasMessageEndingWith("b.yaml:2: this is not text in UTF-8");
+        assertThatThrownBy(() -> ScenarioFile.read(binary)).hasMessageEndingWith("b.yaml:2: not valid UTF-8");
         assertThatThrownBy(() -> ScenarioFile.read(folder.resolve("none"))).hasMessageEndingWith("does not exist");
     }
 }

@@ -223,10 +223,10 @@ final class GatewayMarket implements FlowMarket {
         try {
             return future.toCompletionStage().toCompletableFuture().get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException silent) {
-            throw new IllegalStateException("the exchange has not answered for " + seconds + " s", silent);
+            throw new IllegalStateException("the exchange has not responded for " + seconds + " s", silent);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new CancellationException("the process stops");
+            throw new CancellationException("the process is shutting down");
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
         }

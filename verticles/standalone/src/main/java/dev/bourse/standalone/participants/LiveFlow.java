@@ -85,10 +85,10 @@ final class LiveFlow {
         this.participants = participants;
         this.market = market;
         this.clock = clock;
-        sent = telemetry.counter("participants.commands", "commands of simulated participants");
-        refused = telemetry.counter("participants.rejections", "commands of simulated participants that were rejected");
-        executions = telemetry.counter("participants.executions", "executions of simulated participants' orders");
-        entries = telemetry.counter("participants.entries", "times that the simulated participants have begun anew");
+        sent = telemetry.counter("participants.commands", "Commands sent by simulated traders");
+        refused = telemetry.counter("participants.rejections", "Commands from simulated traders that were rejected");
+        executions = telemetry.counter("participants.executions", "executions of simulated traders' orders");
+        entries = telemetry.counter("participants.entries", "Times the simulated traders were restarted");
     }
 
     /** Sets the speed: 1 for real time, 0 to pause. Thread-safe. */
@@ -152,9 +152,9 @@ final class LiveFlow {
             if (!Thread.currentThread().isInterrupted()) {
                 failures++;
                 failureReason =
-                        Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". They try again";
-                LOG.warn("the simulated participants begin anew in {} ms: {}", pause / 1_000, failure.toString());
-                LOG.debug("cause of the new beginning", failure);
+                        Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". Retrying";
+                LOG.warn("restarting the simulated traders in {} ms: {}", pause / 1_000, failure.toString());
+                LOG.debug("cause of the restart", failure);
             }
             return pause;
         }
@@ -170,8 +170,7 @@ final class LiveFlow {
                     .orElse(null);
             ended = session == null;
             failureReason = ended
-                    ? "a split, a dividend or another tick size has made the prices of the recording wrong. Play it in"
-                            + " a new folder"
+                    ? "a split, dividend or tick size change has invalidated the recording's prices." + " Replay it in a new directory"
                     : "";
             entries.increment();
         } finally {
@@ -297,7 +296,7 @@ final class LiveFlow {
          */
         private void read() throws InterruptedException {
             if (inbox.closed) {
-                throw new IllegalStateException("more than " + MAX_OUTPUTS + " outputs have waited for them");
+                throw new IllegalStateException("they fell more than " + MAX_OUTPUTS + " outputs behind");
             }
             for (int left = inbox.outputs.size(); (left > 0 || number() < awaited) && !outdated; left--) {
                 byte[] next = inbox.outputs.poll(IDLE_MICROS, TimeUnit.MICROSECONDS);
@@ -361,7 +360,7 @@ final class LiveFlow {
         public void onRejected(RejectedDecoder event) {
             if (entry.start().accounts().contains(event.accountId())) {
                 refused.increment();
-                LOG.debug("a command of the simulated participants was rejected: {}", event.reason());
+                LOG.debug("a simulated trader's command was rejected: {}", event.reason());
             }
         }
 

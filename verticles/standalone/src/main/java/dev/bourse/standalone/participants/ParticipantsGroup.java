@@ -122,7 +122,7 @@ public final class ParticipantsGroup implements Group {
             if (instruments.size() > ParticipantsOptions.MAX_STOCKS || read.peakOrders() > GatewayMarket.MAX_ORDERS) {
                 throw new IllegalArgumentException("has " + instruments.size() + " instruments and up to "
                         + read.peakOrders() + " open orders, but the limits are " + ParticipantsOptions.MAX_STOCKS
-                        + " and " + GatewayMarket.MAX_ORDERS + ". Choose some instruments with --symbols");
+                        + " and " + GatewayMarket.MAX_ORDERS + ". Select fewer instruments with --symbols");
             }
             MarketSetup.definition(instruments);
             return read;
@@ -187,8 +187,8 @@ public final class ParticipantsGroup implements Group {
         if (lists) {
             int count = participants.instruments().size();
             listing = "Listing " + count + (count == 1 ? " instrument" : " instruments");
-            announcement = title().map(title -> "The recording of " + title + " is played")
-                            .orElse("A simulated crowd trades " + count + (count == 1 ? " stock" : " stocks"))
+            announcement = title().map(title -> "Replaying the recording of " + title)
+                            .orElse("Simulated traders are trading " + count + (count == 1 ? " stock" : " stocks"))
                     + " at speed " + speed(options.rate()).toPlainString() + " (--speed)";
         }
         live = flow;
@@ -207,7 +207,7 @@ public final class ParticipantsGroup implements Group {
             } catch (RuntimeException | Error failure) {
                 crash = failure + ". Restart Bourse";
                 if (!entered.tryFail(failure)) {
-                    LOG.error("the simulated participants have ended", failure);
+                    LOG.error("the simulated traders have stopped", failure);
                 }
             } finally {
                 entered.tryComplete();
@@ -236,7 +236,7 @@ public final class ParticipantsGroup implements Group {
         int number = step;
         String text = switch (number) {
             case 1 -> listing;
-            case 2 -> failureReason().orElse("Opening the accounts of the simulated traders");
+            case 2 -> failureReason().orElse("Opening accounts for the simulated traders");
             default -> "Waiting for the first trade";
         };
         return new StartStep(text, before + number, before + STEPS);
@@ -261,7 +261,7 @@ public final class ParticipantsGroup implements Group {
     @Override
     public Optional<String> announcement() {
         LiveFlow flow = live;
-        String quiet = flow == null || flow.hasTraded() ? "" : ". There is no trade yet";
+        String quiet = flow == null || flow.hasTraded() ? "" : ". No trades yet";
         return failureReason().or(() -> announcement.isEmpty() ? Optional.empty() : Optional.of(announcement + quiet));
     }
 

@@ -44,14 +44,14 @@ public record ParticipantsOptions(
         List<Path> replay = replay(settings);
         if (!replay.isEmpty()) {
             List.of(SEED, STOCKS, SCENARIO)
-                    .forEach(key -> settings.refuse(key, "because a recording is played in place of the crowd"));
+                    .forEach(key -> settings.refuse(key, "because a recording replaces the simulated traders"));
             if (!CalendarOptions.from(settings).calendar().name().equals(TradingCalendar.CONTINUOUS)) {
                 settings.fault(
                         "calendar",
                         "must be continuous with a recording, because the recording has its own" + " hours");
             }
         } else if (settings.text(SCENARIO).isPresent()) {
-            settings.refuse(STOCKS, "because the scenario has the stocks");
+            settings.refuse(STOCKS, "because the scenario defines the stocks");
         }
         return new ParticipantsOptions(
                 rate(settings),
@@ -78,7 +78,7 @@ public record ParticipantsOptions(
             if (isReadable(name)) {
                 paths.add(Path.of(name));
             } else {
-                settings.fault(REPLAY, "'" + name + "' is no file or folder that can be read");
+                settings.fault(REPLAY, "'" + name + "' is not a readable file or directory");
             }
         }
         return List.copyOf(paths);

@@ -51,8 +51,7 @@ final class RecordedParticipants implements Participants {
     public Optional<OrderFlow> join(FlowMarket.Entry entry) {
         if (!entry.adjusted().isEmpty()) {
             LOG.warn(
-                    "the recording is not played any more, because a split, a dividend or another tick size has made"
-                            + " its prices wrong in {}. Play it in a new folder",
+                    "stopped replaying the recording, because a split, dividend or tick size" + " change has invalidated its prices in {}. Replay it in a new directory",
                     entry.adjusted());
             return Optional.empty();
         }
@@ -67,7 +66,7 @@ final class RecordedParticipants implements Participants {
         if (flow.isOver() && !over) {
             over = true;
             LOG.info(
-                    "the recording has ended, and its last book stays. {}",
+                    "the recording has ended, and its final order book remains in place. {}",
                     flow.score().sentence());
         }
         long next = time + Math.round(Math.min(elapsed, MAX_LAG) * speed);

@@ -30,9 +30,9 @@ record SimulationFolder(Path folder) {
     /** The message that the folder belongs to a recording, or to the crowd if there is no recording. */
     String taken(Optional<String> earlier) {
         return "the market in " + folder + " belongs to "
-                + earlier.map(text -> "the recording of " + text + ". Give that one with --replay, or start")
+                + earlier.map(text -> "the recording of " + text + ". Pass that recording to --replay, or start")
                         .orElse("the simulated traders, and a recording must not be mixed into it. Start")
-                + " in another working folder";
+                + " in another working directory";
     }
 
     /** Notes a start, and returns the time of the first one. */

@@ -66,7 +66,7 @@ final class FeedOutputs implements FollowedOutputs.Source {
 
     private FollowedOutputs.Source running() {
         if (stopping) {
-            throw new IllegalStateException("the exchange of this process is stopping");
+            throw new IllegalStateException("the in-process exchange is stopping");
         }
         return source;
     }
@@ -124,7 +124,7 @@ final class FeedOutputs implements FollowedOutputs.Source {
         @Override
         public String state() {
             FollowedOutputs current = outputs;
-            return current == null ? "the exchange of this process is stopping" : current.state();
+            return current == null ? "the in-process exchange is stopping" : current.state();
         }
 
         @Override

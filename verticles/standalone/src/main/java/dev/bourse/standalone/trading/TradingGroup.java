@@ -59,7 +59,7 @@ public final class TradingGroup implements Group {
     private static final List<String> STEPS =
             List.of("Starting the exchange", "Starting the gateway", "Starting market data, reports and history");
     private static final List<String> SERVICE_STEPS =
-            List.of("Opening the journal", "Starting sign-in and alerts", "Starting history");
+            List.of("Opening the journal", "Starting login and alerts", "Starting history");
 
     private final ExchangeGroup exchange;
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
@@ -269,7 +269,7 @@ public final class TradingGroup implements Group {
      * @throws NoSuchElementException if the node is not running
      */
     public ExchangeConnection connect(Duration answerTimeout) {
-        Consumer<Throwable> errors = error -> LOG.warn("error in the connection to the exchange", error);
+        Consumer<Throwable> errors = error -> LOG.warn("exchange connection error", error);
         return remote.map(address -> ExchangeConnection.remotePart(address, name(), answerTimeout, errors))
                 .orElseGet(() -> exchange.node()
                         .orElseThrow(() -> new NoSuchElementException("its node has not started"))

@@ -108,7 +108,7 @@ class LiveFlowTest {
         market.reachable = false;
         flow.round();
         assertThat(flow.hasSettled()).as("after one failure").isFalse();
-        assertThat(flow.failureReason()).endsWith(". They try again");
+        assertThat(flow.failureReason()).endsWith(". Retrying");
 
         run(flow, 10 * SECOND);
         assertThat(List.of(flow.hasSettled(), flow.hasTraded())).containsExactly(true, false);

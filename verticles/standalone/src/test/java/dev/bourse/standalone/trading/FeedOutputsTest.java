@@ -74,7 +74,7 @@ class FeedOutputsTest {
         FollowedOutputs late = outputs.open(9);
         assertThat(late.poll((number, buffer, offset, length) -> events.add("output " + number)))
                 .isZero();
-        assertThat(late.state()).isEqualTo("the exchange of this process is stopping");
+        assertThat(late.state()).isEqualTo("the in-process exchange is stopping");
         assertThat(events).containsExactly("open from 1", "closed");
     }
 }

@@ -52,7 +52,7 @@ public final class StateCheckpoint {
                 partition.requested().stream().map(BarInput::name).toList(),
                 String.class,
                 name -> loaded.add(BarInput.named(name)
-                        .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is no input from bars"))));
+                        .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is not a bar-based input"))));
         if (snapshot.isLoading()) {
             partition.request(loaded);
         }

@@ -45,7 +45,7 @@ public final class DerivedTopics {
             throw new IllegalArgumentException("a definition must have the form ^NAME = FORMULA");
         }
         if (formulas.putIfAbsent(symbol, TopicParser.parse(sides[1], formulas.keySet())) != null) {
-            throw new IllegalArgumentException("the name must be new, but '" + symbol + "' is already defined");
+            throw new IllegalArgumentException("the name must be unique, but '" + symbol + "' is already defined");
         }
     }
 

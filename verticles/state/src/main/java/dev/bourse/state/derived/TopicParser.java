@@ -25,7 +25,7 @@ final class TopicParser extends FormulaParser<Formula> {
     static Formula parse(String text, Set<String> earlier) {
         TopicParser parser = new TopicParser(text, earlier);
         Formula formula = parser.sum();
-        parser.expect("", "one of + - * / between spaces");
+        parser.expect("", "one of + - * / surrounded by spaces");
         return formula;
     }
 

@@ -195,9 +195,9 @@ class DerivedTopicsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         X = A - B        | must have the form ^NAME = FORMULA
-        ^INDEX = A       | the name must be new
+        ^INDEX = A       | the name must be unique
         ^X = 2*A         | expected one symbol, with spaces around operators, but found '2*A'
-        ^X = A B         | expected one of + - * / between spaces, but found 'B'
+        ^X = A B         | expected one of + - * / surrounded by spaces, but found 'B'
         ^X = (A + B      | expected an operator or ), but found the end
         ^X = A +         | expected a symbol, but found the end
         ^X = ^X + 1      | expected a topic that is defined earlier

@@ -62,7 +62,7 @@ public final class Bridge {
             metrics.overLimit.increment();
             close.run();
         });
-        telemetry.gauge("web.sockets", "open sockets of browsers", open::get);
+        telemetry.gauge("web.sockets", "Open browser WebSocket connections", open::get);
     }
 
     /** Accepts a session of SockJS. It counts like a WebSocket, because one connection can open any number of them. */
@@ -141,7 +141,7 @@ public final class Bridge {
 
         /** For example, a message was above the size limit. */
         void failed(Throwable failure) {
-            LOG.debug("socket of a browser failed: {}", failure.toString());
+            LOG.debug("browser WebSocket failed: {}", failure.toString());
             socket.close();
         }
 

@@ -70,7 +70,7 @@ final class ViewRequest {
     private static PageView.ScanView scan(JsonObject scan) {
         String text = text(scan, "scan");
         if (text.length() > Expression.MAX_LENGTH) {
-            throw invalid("scan", text, "a text of up to " + Expression.MAX_LENGTH + " characters");
+            throw invalid("scan", text, "a string of up to " + Expression.MAX_LENGTH + " characters");
         }
         return new PageView.ScanView((int) number(scan, "id", Integer.MAX_VALUE), new Scan.Query(text, (int)
                 number(scan, "limit", Scan.MAX_ROWS)));

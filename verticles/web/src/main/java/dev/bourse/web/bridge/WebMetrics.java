@@ -31,7 +31,7 @@ final class WebMetrics {
         frameBytes = telemetry.counter("web.bytes", "characters written to sockets, all ASCII", "kind", "frame");
         answerBytes = telemetry.counter("web.bytes", "characters written to sockets, all ASCII", "kind", "answer");
         denied = telemetry.counter("web.denied", "messages rejected because browsers may not send them");
-        refused = telemetry.counter("web.refused", "invalid requests of browsers");
+        refused = telemetry.counter("web.refused", "invalid requests from browsers");
         overLimit = telemetry.counter("web.cut", "sockets closed by the server", "reason", "over-limit");
         neverAcknowledged =
                 telemetry.counter("web.cut", "sockets closed by the server", "reason", "never-acknowledged");

@@ -75,10 +75,10 @@ final class Chat {
                         .filter(queue -> queue.room().isOwnedBy(owner))
                         .count()
                 >= MAX_OWN_ROOMS) {
-            throw Problem.of(ErrorCode.CHAT_LIMIT, "A user owns " + MAX_OWN_ROOMS + " rooms at most. Leave one first");
+            throw Problem.of(ErrorCode.CHAT_LIMIT, "A user can own at most " + MAX_OWN_ROOMS + " rooms. Leave one first");
         }
         if (queues.size() > maxRooms) {
-            throw Problem.of(ErrorCode.CHAT_LIMIT, "The chat has " + maxRooms + " rooms at most");
+            throw Problem.of(ErrorCode.CHAT_LIMIT, "The chat is limited to " + maxRooms + " rooms");
         }
         Room room = new Room(id, name, List.of(owner));
         return append(id, queue -> next(queue, room, new Content(owner, Kind.ADDED, "", owner)), ATTEMPTS);
@@ -105,7 +105,7 @@ final class Chat {
             if (seen.isEmpty()) {
                 throw Problem.of(
                                 ErrorCode.UNKNOWN_USER,
-                                "No user named " + member + " is verified and has opened the chat")
+                                "No verified user named " + member + " has opened the chat")
                         .field("user");
             }
             return change(id, new Content(caller, Kind.ADDED, "", member), room -> room.with(member, caller));

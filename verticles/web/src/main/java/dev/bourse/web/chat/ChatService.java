@@ -62,11 +62,11 @@ public final class ChatService {
     private final TokenBuckets<String> reads = new TokenBuckets<>(25, 100, MAX_CALLS);
     private final TokenBuckets<String> writes = new TokenBuckets<>(1, 20, MAX_CALLS);
     private final FairPool calls =
-            new FairPool("calls of the chat", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
+            new FairPool("chat requests", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
 
     /** Anybody can register many users, so all unverified users share one pool and one message rate limit. */
     private final FairPool callsOfUnverified =
-            new FairPool("calls of the chat", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
+            new FairPool("chat requests", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
 
     private final TokenBuckets<String> textsOfUnverified = new TokenBuckets<>(0.1, 20, 1);
     private final Counter sent;
@@ -96,9 +96,9 @@ public final class ChatService {
         this.gateway = gateway;
         this.waker = new OnDemandTimer(context, WAKE_MILLIS, this::wake);
         this.sessions = new SessionReader(options.gatewayKey(), clock::ageMillis);
-        this.sent = node.telemetry().counter("chat.messages", "Texts of users that this process has confirmed");
+        this.sent = node.telemetry().counter("chat.messages", "Chat messages acknowledged by this process");
         this.failures =
-                node.telemetry().counter("chat.failures", "Calls that found the chat full or its cache unavailable");
+                node.telemetry().counter("chat.failures", "Requests rejected because the chat was full or its cache was unavailable");
     }
 
     /** Completes when users and rooms are loaded. */
@@ -228,8 +228,8 @@ public final class ChatService {
 
     private Problem unavailable(Throwable failure) {
         failures.increment();
-        LOG.warn("a call of the chat failed: {}", failure.toString());
-        return Problem.of(ErrorCode.UNAVAILABLE, "The chat's cache did not answer. Retry the call")
+        LOG.warn("a chat request failed: {}", failure.toString());
+        return Problem.of(ErrorCode.UNAVAILABLE, "The chat cache did not respond. Retry the request")
                 .retryAfter(1);
     }
 

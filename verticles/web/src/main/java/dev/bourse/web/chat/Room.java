@@ -31,7 +31,7 @@ record Room(String id, String name, List<String> members) {
             return this;
         }
         if (members.size() == MAX_MEMBERS) {
-            throw Problem.of(ErrorCode.CHAT_LIMIT, "A room has " + MAX_MEMBERS + " members at most");
+            throw Problem.of(ErrorCode.CHAT_LIMIT, "A room can have at most " + MAX_MEMBERS + " members");
         }
         return new Room(
                 id, name, Stream.concat(members.stream(), Stream.of(user)).toList());
@@ -50,7 +50,7 @@ record Room(String id, String name, List<String> members) {
 
     private void requireOwner(String caller) {
         if (!isOwnedBy(caller)) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only the owner of a room adds and removes other members");
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only the room's owner can add or remove other members");
         }
     }
 }

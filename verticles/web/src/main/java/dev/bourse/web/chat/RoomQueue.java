@@ -86,7 +86,7 @@ final class RoomQueue {
                 .filter(message -> message.content().user().equals(text.user()))
                 .findAny();
         if (earlier.isPresent() && !earlier.get().content().equals(text)) {
-            throw Problem.of(ErrorCode.INVALID_FIELD, "id must be new, but '" + text.id() + "' belongs to another text")
+            throw Problem.of(ErrorCode.INVALID_FIELD, "id must be unique, but '" + text.id() + "' belongs to another message")
                     .field("id");
         }
         return earlier;

@@ -60,7 +60,7 @@ public final class NewsService {
         this.node = node;
         this.options = options;
         this.received = node.telemetry().counter("news.items", "News items that this process has seen");
-        this.failures = node.telemetry().counter("news.failures", "News items that their vendor has to send again");
+        this.failures = node.telemetry().counter("news.failures", "News items that the vendor must resend");
     }
 
     /** Loads the stored items, and follows those that any process accepts. */
@@ -106,7 +106,7 @@ public final class NewsService {
                 .transform(stored -> {
                     if (stored.failed()) {
                         failures.increment();
-                        throw Problem.of(ErrorCode.UNAVAILABLE, "The item may not be stored. Send it again")
+                        throw Problem.of(ErrorCode.UNAVAILABLE, "The item may not have been stored. Send it again")
                                 .retryAfter(1);
                     }
                     if (!stored.result().equals(item)) {
@@ -121,7 +121,7 @@ public final class NewsService {
                 .filter(header -> header.startsWith(BEARER))
                 .flatMap(header -> options.tokens().vendor(header.substring(BEARER.length())))
                 .orElseThrow(() -> Problem.of(
-                                ErrorCode.NOT_AUTHENTICATED, "The call needs a token of the setting news.tokens")
+                                ErrorCode.NOT_AUTHENTICATED, "This endpoint requires a token from the news.tokens setting")
                         .field("Authorization"));
         NewsItem item = NewsItem.of(new JsonObject(Objects.requireNonNull(request.body())).put("vendor", vendor));
         if (item.time() / 1_000 > node.clock().millis() + AHEAD_MILLIS) {

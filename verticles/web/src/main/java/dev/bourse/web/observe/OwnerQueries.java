@@ -68,9 +68,9 @@ public final class OwnerQueries {
         this.timeout = limits.timeout();
         this.maxInFlight = limits.maxInFlight();
         this.latency = telemetry.hop("web.query");
-        this.failures = telemetry.counter("web.query.failures", "queries to owners that failed");
+        this.failures = telemetry.counter("web.query.failures", "Failed queries to partition owners");
         this.retries =
-                telemetry.counter("web.query.retries", "queries repeated because their partition changed its owner");
+                telemetry.counter("web.query.retries", "Queries retried because the partition changed owner");
     }
 
     /** Too many queries are in flight. */
@@ -78,7 +78,7 @@ public final class OwnerQueries {
         private static final long serialVersionUID = 1L;
 
         Overloaded(int inFlight) {
-            super(inFlight + " queries to the owners of states are in flight already", null, false, false);
+            super(inFlight + " state queries are already in flight", null, false, false);
         }
     }
 

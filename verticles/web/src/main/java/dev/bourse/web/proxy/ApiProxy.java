@@ -101,7 +101,7 @@ public final class ApiProxy {
                     context,
                     Problem.of(
                             ErrorCode.NOT_CONFIGURED,
-                            "The group " + upstream.group() + " is not configured (setting " + upstream.setting()
+                            "The " + upstream.group() + " group is not configured (setting " + upstream.setting()
                                     + ")"));
         }
     }
@@ -188,7 +188,7 @@ public final class ApiProxy {
                             request.response(),
                             Problem.of(
                                     ErrorCode.BODY_TOO_LARGE,
-                                    "A body without Content-Length can have " + COLLECTED_BYTES + " bytes")));
+                                    "A body without Content-Length is limited to " + COLLECTED_BYTES + " bytes")));
                 }
                 request.headers().remove(HttpHeaders.TRANSFER_ENCODING);
                 if (!isSafe(context)) {
@@ -213,7 +213,7 @@ public final class ApiProxy {
                                 && response.getStatusCode() == 401
                                 && request.headers().contains("Bourse-Nonce")) {
                             response.release();
-                            return Future.failedFuture("the answer to a signed request is lost");
+                            return Future.failedFuture("the response to a signed request was lost");
                         }
                         return Future.succeededFuture(response);
                     });
@@ -247,10 +247,10 @@ public final class ApiProxy {
          */
         private Problem unanswered(ProxyContext context) {
             return isSafe(context) || context.get(SENT, Boolean.class) == null
-                    ? Problem.of(ErrorCode.UNAVAILABLE, "The group " + group + " does not answer")
+                    ? Problem.of(ErrorCode.UNAVAILABLE, "The " + group + " group is not responding")
                     : Problem.of(
                             ErrorCode.UNKNOWN_OUTCOME,
-                            "The group " + group + " has not answered, and may have executed the call");
+                            "The " + group + " group did not respond and may have executed the request");
         }
 
         /** Connects both sockets with back-pressure, which the proxy library does not support. */

@@ -21,7 +21,7 @@ public final class AlertScans {
 
     private final Scans scans;
     private final BooleanSupplier isComplete;
-    private final FairPool places = new FairPool("different scans of alerts", Scans.PLACES);
+    private final FairPool places = new FairPool("distinct alert scans", Scans.PLACES);
 
     /** In the order in which they were last asked for. */
     private final SequencedMap<String, Kept> kept = new LinkedHashMap<>();

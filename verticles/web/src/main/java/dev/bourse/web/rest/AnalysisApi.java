@@ -207,17 +207,17 @@ public final class AnalysisApi {
         Function<RoutingContext, Party> address = AnalysisApi::partyOf;
         // A call makes up to two queries at once.
         ContractRouter.Service queries = ContractRouter.sharing(
-                new FairPool("calls of the analysis", FairPool.Shares.inParts(maxQueries / 2, PARTS)),
+                new FairPool("signal API requests", FairPool.Shares.inParts(maxQueries / 2, PARTS)),
                 address,
                 operations);
         ContractRouter.Service past = ContractRouter.sharing(
-                new FairPool("calls for candles and signals", HISTORY, FairPool.Shares.inParts(MAX_WAITING, PARTS)),
+                new FairPool("candle and signal requests", HISTORY, FairPool.Shares.inParts(MAX_WAITING, PARTS)),
                 address,
                 queries);
         ContractRouter.Service explanations =
                 ContractRouter.sharing(new FairPool("explanations", EXPLANATIONS), address, past);
         ContractRouter.Service checks =
-                ContractRouter.sharing(new FairPool("checks of conditions", CHECKS), address, checking);
+                ContractRouter.sharing(new FairPool("condition checks", CHECKS), address, checking);
         TokenBuckets<Party> rates = new TokenBuckets<>(SEARCHES_PER_SECOND, SEARCH_BURST, MAX_ADDRESSES);
         ContractRouter.Service searches = (operation, context) -> {
             rates.admit(address.apply(context), clock.monotonicNanos());
@@ -378,14 +378,14 @@ public final class AnalysisApi {
                                     : value));
             if (condition.getString("type").equals("price")
                     && !(condition.containsKey("price") && condition.containsKey("direction"))) {
-                throw Problem.of(ErrorCode.MISSING_FIELD, "A condition of the type price needs price and direction")
+                throw Problem.of(ErrorCode.MISSING_FIELD, "A price condition requires price and direction")
                         .field("conditions");
             }
             String subject = condition.getString("type").equals("scan") ? "scan" : "symbol";
             if (!condition.containsKey(subject) || (condition.containsKey("scan") && condition.size() > 2)) {
                 throw Problem.of(
                                 ErrorCode.INVALID_FIELD,
-                                "A condition must have a symbol, or else only the type scan and a scan")
+                                "A condition without a symbol must have type" + " scan, a scan expression and no other fields")
                         .field("conditions");
             }
             conditions.add(new Api.MarketCondition(condition));

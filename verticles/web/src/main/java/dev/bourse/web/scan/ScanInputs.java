@@ -128,7 +128,7 @@ public final class ScanInputs {
         if (!tests.isEmpty()) {
             classReaders.add(scan);
             if (engines == null) {
-                return Optional.of("Loading the classes of engines");
+                return Optional.of("Loading engine classes");
             }
             tests.forEach(this::members);
         }

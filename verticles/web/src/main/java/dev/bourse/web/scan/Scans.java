@@ -45,7 +45,7 @@ public final class Scans {
     private final ScanInputs inputs = new ScanInputs();
     private final ScanTable table = new ScanTable(inputs);
     private final Map<Scan.Query, Scan> scans = new HashMap<>();
-    private final FairPool ofPages = new FairPool("different scans", PLACES);
+    private final FairPool ofPages = new FairPool("distinct scans", PLACES);
     private final TokenBucket allowance = new TokenBucket(STEPS, BURST, Long.MIN_VALUE / 2);
     private final TokenBuckets<Party> shares = new TokenBuckets<>(STEPS_OF_PARTY, STEPS_OF_PARTY, 10_000);
 

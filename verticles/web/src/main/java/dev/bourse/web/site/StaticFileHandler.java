@@ -114,7 +114,7 @@ public final class StaticFileHandler implements Handler<RoutingContext> {
         try {
             return url.toURI();
         } catch (URISyntaxException notReadable) {
-            throw new IOException(url + " is no path", notReadable);
+            throw new IOException(url + " is not a valid path", notReadable);
         }
     }
 }

@@ -80,7 +80,7 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
         this.clock = clock;
         this.telemetry = telemetry;
         this.missed = telemetry.counter(
-                "web.stream.missed", "news items that slow programs have missed, plus their expired signal cursors");
+                "web.stream.missed", "News items missed by slow clients, plus their expired signal cursors");
     }
 
     /** The signals that clients read by cursor. */

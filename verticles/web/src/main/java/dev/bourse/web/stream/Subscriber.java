@@ -87,7 +87,7 @@ final class Subscriber {
         } else if (after.isPresent() || !ofEngine.equals(engine)) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "A further signal subscription must have no after, and the engine of the first one: "
+                            "An additional signal subscription must omit after" + " and use the same engine as the first: "
                                     + engine.orElse("none"))
                     .field(after.isPresent() ? "after" : "engine");
         }

@@ -87,7 +87,7 @@ public final class BrowserClients {
         this.charts = charts;
         this.scans = new Scans(market);
         this.timing = timing;
-        chartPlaces = new FairPool("different charts", FairPool.Shares.inParts(maxCharts, PARTS_OF_CHARTS));
+        chartPlaces = new FairPool("distinct charts", FairPool.Shares.inParts(maxCharts, PARTS_OF_CHARTS));
         this.writer = new FrameWriter(market, signals);
     }
 

@@ -88,8 +88,8 @@ class ChatTest {
         for (int i = 0; i < 6; i++) {
             done(first.create("r" + i, "Desk", i < 5 ? "ann" : "bob"));
         }
-        assertThatThrownBy(() -> first.create("more", "Desk", "ann")).hasMessageContaining("owns 5 rooms");
-        assertThatThrownBy(() -> first.create("more", "Desk", "bob")).hasMessageContaining("rooms at most");
+        assertThatThrownBy(() -> first.create("more", "Desk", "ann")).hasMessageContaining("at most 5 rooms");
+        assertThatThrownBy(() -> first.create("more", "Desk", "bob")).hasMessageContaining("The chat is limited to");
 
         done(first.remove("r5", "bob", "bob"));
         clean();

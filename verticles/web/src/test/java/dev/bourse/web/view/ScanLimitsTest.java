@@ -53,7 +53,7 @@ class ScanLimitsTest extends ClientsFixture {
 
         assertThat(resultsIn(5, neighbour)).isEqualTo(5);
         assertThat(clients.scans().steps()).isBetween(4 * Scans.STEPS_OF_PARTY, 6 * Scans.STEPS_OF_PARTY + 2 * COSTLY);
-        assertThat(sink(greedy.getLast()).take().getFirst()).contains("can have 100 different scans");
+        assertThat(sink(greedy.getLast()).take().getFirst()).contains("can have 100 distinct scans");
     }
 
     @Test
@@ -98,7 +98,7 @@ class ScanLimitsTest extends ClientsFixture {
         AlertScans alerts = new AlertScans(clients.scans(), () -> true);
         IntStream.range(0, 100).forEach(number -> alerts.check(costly(number), party, 0));
 
-        assertThat(alerts.check(GAINERS, party, 0).detail().orElseThrow()).contains("100 different scans of alerts");
+        assertThat(alerts.check(GAINERS, party, 0).detail().orElseThrow()).contains("100 distinct alert scans");
         assertThat(connect(scans(1, id -> "last > 0")).scans[0].scan).isNotNull();
         assertThat(alerts.check("symbol(S00001)", party, 61_000).symbols()).containsExactly("S00001");
     }

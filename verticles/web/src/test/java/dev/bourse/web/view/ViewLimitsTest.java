@@ -44,7 +44,7 @@ class ViewLimitsTest extends ClientsFixture {
         tickAt(100);
 
         assertThat(charts.size()).isEqualTo(MAX_CHARTS / 4);
-        assertThat(sink(greedy.getLast()).take()).singleElement().asString().contains("different charts");
+        assertThat(sink(greedy.getLast()).take()).singleElement().asString().contains("distinct charts");
         assertThat(chartOf(connect(sixteenCharts(0))).instrument().symbol()).isEqualTo("S00000");
 
         Party first = party;

@@ -52,8 +52,8 @@ public final class Keyring {
             }
         } catch (IOException unwritable) {
             throw new StartFailure(
-                    "cannot write the secrets of the exchange to " + folder + ": " + unwritable
-                            + ". Choose another folder with --exchange.secrets",
+                    "cannot write the exchange secrets to " + folder + ": " + unwritable
+                            + ". Choose another directory with --exchange.secrets",
                     unwritable);
         }
         return read(folder, ProcessRole.values());
@@ -90,7 +90,7 @@ public final class Keyring {
     public Keyring only(ProcessRole role) {
         SecretKeySpec key = keys.get(role);
         if (key == null) {
-            throw new IllegalArgumentException("this process has no secret of a " + role.file());
+            throw new IllegalArgumentException("this process does not have the " + role.file() + " secret");
         }
         return new Keyring(new EnumMap<>(Map.of(role, key)));
     }
@@ -165,14 +165,14 @@ public final class Keyring {
         try {
             byte[] bytes = PrivateFiles.secret(file).getBytes(StandardCharsets.UTF_8);
             if (bytes.length < MIN_LENGTH) {
-                throw new StartFailure(file + " has " + bytes.length + " characters, a secret needs at least "
+                throw new StartFailure(file + " has " + bytes.length + " characters, but a secret requires at least "
                         + MIN_LENGTH + ". Create one with 'openssl rand -hex 32'");
             }
             return new SecretKeySpec(bytes, ALGORITHM);
         } catch (IOException unreadable) {
             throw new StartFailure(
-                    "cannot read the secret of the exchange from " + file + ": " + unreadable
-                            + ". Copy it from a node and set its folder with --exchange.secrets",
+                    "cannot read the exchange secret from " + file + ": " + unreadable
+                            + ". Copy it from a node and set its directory with --exchange.secrets",
                     unreadable);
         }
     }

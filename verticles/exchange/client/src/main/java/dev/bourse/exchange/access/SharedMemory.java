@@ -35,7 +35,7 @@ public final class SharedMemory {
             // All users may write to the parent folder. Another user could have created this folder first, to read the
             // data.
             if (Files.exists(SELF) && !Files.getAttribute(folder, OWNER).equals(Files.getAttribute(SELF, OWNER))) {
-                throw new StartFailure(folder + " belongs to " + Files.getOwner(folder) + ". Remove it");
+                throw new StartFailure(folder + " is owned by " + Files.getOwner(folder) + ". Remove it");
             }
             return folder;
         } catch (IOException unwritable) {

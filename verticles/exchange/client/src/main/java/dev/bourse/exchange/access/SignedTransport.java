@@ -66,7 +66,7 @@ public final class SignedTransport {
     void refuse(InetSocketAddress source, String what) {
         long count = refused.incrementAndGet();
         if (warnings.admit(System.nanoTime()).isPresent()) {
-            LOG.warn("rejected {} from {}, {} rejected since the start", what, source, count);
+            LOG.warn("rejected {} from {}, {} rejected since startup", what, source, count);
         }
     }
 

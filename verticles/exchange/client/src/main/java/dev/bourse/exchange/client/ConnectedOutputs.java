@@ -65,7 +65,7 @@ public final class ConnectedOutputs implements FollowedOutputs {
                 ProcessRole.READER,
                 ClientFolders.create(group),
                 NO_COMMANDS,
-                failure -> LOG.warn("error in the connection to the exchange", failure)));
+                failure -> LOG.warn("exchange connection error", failure)));
     }
 
     /** Uses connections of this supplier. Each subscription opens its own. */
@@ -110,7 +110,7 @@ public final class ConnectedOutputs implements FollowedOutputs {
         @Override
         public FollowedOutputs archived(long from) {
             if (!replaying.tryAcquire()) {
-                throw new IllegalStateException("another reader of this process replays the archive");
+                throw new IllegalStateException("another reader in this process is replaying the archive");
             }
             try {
                 return new ConnectedOutputs(
@@ -174,7 +174,7 @@ public final class ConnectedOutputs implements FollowedOutputs {
     public int poll(NumberedOutputConsumer consumer) {
         if (connection.isClosed()) {
             throw new IllegalStateException(
-                    "the media driver closed the connection, for example because its node has ended");
+                    "the media driver closed the connection, for example because its node has exited");
         }
         int read = reader.poll(consumer);
         if (reader instanceof OutputReader live) {

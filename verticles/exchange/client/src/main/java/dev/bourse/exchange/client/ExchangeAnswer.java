@@ -89,7 +89,7 @@ public final class ExchangeAnswer {
         while (at < end) {
             int length = Messages.lengthAt(buffer, at, end);
             if (length < 0) {
-                throw new IllegalStateException("the answer to command " + commandNumber() + " is truncated");
+                throw new IllegalStateException("the response to command " + commandNumber() + " is truncated");
             }
             if (widening.widen(buffer, at)) {
                 consumer.onOutput(widening.message(), 0, widening.length());

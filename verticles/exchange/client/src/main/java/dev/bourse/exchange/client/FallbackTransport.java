@@ -60,7 +60,7 @@ public final class FallbackTransport implements SequencerTransport {
             return true;
         }
         if (relayConnecting && connectRelay(messages, now)) {
-            LOG.warn("the leader, node {}, does not answer directly, so node {} relays", relay().leader(), node);
+            LOG.warn("the leader, node {}, is not directly reachable, relaying through node {}", relay().leader(), node);
             // The leader refuses a client's older session, so the next direct session must be newer than the relayed
             // one.
             direct.disconnect();
@@ -78,7 +78,7 @@ public final class FallbackTransport implements SequencerTransport {
     @Override
     public int poll() {
         if (!isDirect() && connectDirectly(nanos.getAsLong(), false)) {
-            LOG.info("the leader, node {}, answers directly again", direct.leader());
+            LOG.info("the leader, node {}, is directly reachable again", direct.leader());
             Objects.requireNonNull(listener).onNewLeader(direct.leader());
         }
         return open().poll();
@@ -138,7 +138,7 @@ public final class FallbackTransport implements SequencerTransport {
                 return relay().connect(messages);
             }
         } catch (AeronException unreachable) {
-            LOG.debug("node {} does not relay", node, unreachable);
+            LOG.debug("cannot relay through node {}", node, unreachable);
         }
         relay().disconnect();
         relayConnecting = false;

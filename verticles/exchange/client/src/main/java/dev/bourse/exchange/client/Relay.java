@@ -169,7 +169,7 @@ public final class Relay implements Agent, AutoCloseable {
                 ExclusivePublication to = answers.connected();
                 if (commands.imageBySessionId(stream) == null
                         || RunningTime.PROCESS.nanoTime() - heardAt > SILENCE_NANOS) {
-                    onClosed("the client is gone");
+                    onClosed("the client has disconnected");
                 } else if (message.token() == 0) {
                     if (to != null && to.availableWindow() > 0 && session.connect(this)) {
                         onNewLeader(session.leader());
@@ -189,7 +189,7 @@ public final class Relay implements Agent, AutoCloseable {
         public void onAnswers(DirectBuffer buffer, int offset, int length) {
             ExclusivePublication to = answers.connected();
             if (!ended && (to == null || !message.send(to, buffer, offset, length))) {
-                onClosed("the client does not read its answers");
+                onClosed("the client is not reading its responses");
             }
         }
 
@@ -201,7 +201,7 @@ public final class Relay implements Agent, AutoCloseable {
 
         @Override
         public void onClosed(String why) {
-            LOG.debug("a relayed session ends: {}", why);
+            LOG.debug("closing a relayed session: {}", why);
             ended = true;
         }
 

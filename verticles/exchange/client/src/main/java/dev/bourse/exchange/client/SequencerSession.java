@@ -107,7 +107,7 @@ public final class SequencerSession implements AutoCloseable {
                 lastReceivedAt = now;
             } else if (now - lastReceivedAt > ANSWER_SILENCE_NANOS) {
                 lost = true;
-                state = "no answer for " + TimeUnit.NANOSECONDS.toMillis(ANSWER_SILENCE_NANOS) + " ms";
+                state = "no response for " + TimeUnit.NANOSECONDS.toMillis(ANSWER_SILENCE_NANOS) + " ms";
             }
             if (transport.isClosed() || lost) {
                 disconnect(lost ? state : "connection lost");
@@ -217,7 +217,7 @@ public final class SequencerSession implements AutoCloseable {
         for (long sequence = window.expire(now); sequence != 0; sequence = window.expire(now)) {
             listener.onUnknown(
                     window.correlationOf(sequence),
-                    "no answer within " + options.answerTimeout().toMillis() + " ms (" + state + ")");
+                    "no response within " + options.answerTimeout().toMillis() + " ms (" + state + ")");
             count++;
         }
         return count;
@@ -279,7 +279,7 @@ public final class SequencerSession implements AutoCloseable {
         lost = true;
         state = "the sequencer rejected a batch: " + refusal + ", expected sequence " + refused.expectedSequence();
         if (refusal == Refusal.UNKNOWN_CLIENT) {
-            expireAll("the sequencer has no session of this client");
+            expireAll("the sequencer has no session for this client");
             window = newWindow();
         }
     }

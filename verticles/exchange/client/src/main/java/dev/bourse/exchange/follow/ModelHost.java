@@ -133,21 +133,21 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     public final void measure(Telemetry telemetry) {
         snapshots.measure(telemetry);
         String[] of = {"model", name};
-        telemetry.gauge("reader.output", "number of the last output in the model", this::number, of);
+        telemetry.gauge("reader.output", "Last output applied to the model", this::number, of);
         telemetry.gauge(
                 "reader.since",
-                "the model has the complete history after this output, 0 for all outputs",
+                "Output after which the model's history is complete, or 0 if it has the full history",
                 () -> since,
                 of);
         telemetry.gauge("reader.outputs.missed", "outputs purged before the model read them", this::missedOutputs, of);
         telemetry.gauge(
                 "reader.output.awaited",
-                "the output that the records wait for because no node and no archive has it, 0 for none",
+                "Output that recording is blocked on because no node or archive has it, or 0 if not blocked",
                 subscription::awaited,
                 of);
         telemetry.gauge(
                 "reader.stopped",
-                "1 if a failure holds the model up",
+                "1 if the model is stalled by a failure",
                 () -> failure().isEmpty() ? 0 : 1,
                 of);
         telemetry.health().ready(name, () -> {
@@ -162,8 +162,8 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         long awaited = subscription.awaited();
         return awaited == 0 || failure.isPresent()
                 ? failure.or(() -> subscription.refusal().map(why -> name + " waits: " + why))
-                : Optional.of(name + " waits for output " + awaited + ", " + state()
-                        + ". Give the nodes their archive with exchange.archive, or accept the gap with " + name
+                : Optional.of(name + " is waiting for output " + awaited + ", " + state()
+                        + ". Set exchange.archive on the nodes, or accept the gap with " + name
                         + ".accept-gap=" + awaited);
     }
 
@@ -384,7 +384,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
 
         private void fail(RuntimeException fault) {
             stopped = !isTemporary(fault);
-            Optional<String> reason = Optional.of(name + (stopped ? " stopped at output " : " waits after output ")
+            Optional<String> reason = Optional.of(name + (stopped ? " stopped at output " : " is stalled after output ")
                     + (subscription.next() - 1) + ": " + fault.getMessage());
             if (!reason.equals(failure)) {
                 failure = reason;

@@ -87,14 +87,14 @@ public final class ModelSnapshots {
     /** Registers the metrics of the snapshots. */
     public void measure(Telemetry telemetry) {
         String[] of = {"model", kind};
-        telemetry.gauge("reader.snapshots.taken", "snapshots of the model that were written", taken::get, of);
-        telemetry.gauge("reader.snapshots.failed", "snapshots of the model that could not be written", failed::get, of);
-        telemetry.gauge("reader.snapshots.unusable", "invalid snapshots ignored at a start", unusable::get, of);
-        telemetry.gauge("reader.snapshot.output", "last output in the newest snapshot", () -> output, of);
-        telemetry.gauge("reader.snapshot.bytes", "size of the newest snapshot", () -> bytes, of);
+        telemetry.gauge("reader.snapshots.taken", "Model snapshots written", taken::get, of);
+        telemetry.gauge("reader.snapshots.failed", "Model snapshots that could not be written", failed::get, of);
+        telemetry.gauge("reader.snapshots.unusable", "Invalid snapshots ignored at startup", unusable::get, of);
+        telemetry.gauge("reader.snapshot.output", "last output in the latest snapshot", () -> output, of);
+        telemetry.gauge("reader.snapshot.bytes", "size of the latest snapshot", () -> bytes, of);
         telemetry.gauge(
                 "reader.snapshot.hold.seconds",
-                "time for which the last snapshot blocked the model",
+                "How long the latest snapshot blocked the model",
                 () -> blockedNanos / 1e9,
                 of);
     }
@@ -149,7 +149,7 @@ public final class ModelSnapshots {
                     if (!unsupported.isTooOld()) {
                         throw unsupported;
                     }
-                    ignore(path, "it is from before version " + DataVersion.OLDEST);
+                    ignore(path, "it predates data version " + DataVersion.OLDEST);
                 }
             }
         }
@@ -177,7 +177,7 @@ public final class ModelSnapshots {
     void used(SnapshotFile file) {
         output = file.head().number();
         takenAt = runtime.nanoTime();
-        LOG.info("model {} starts from snapshot {}, output {}", kind, file.path(), output);
+        LOG.info("model {} is starting from snapshot {}, output {}", kind, file.path(), output);
     }
 
     /** Returns whether a snapshot is due. None is taken while the model reads outputs of a version that is too old. */
@@ -222,7 +222,7 @@ public final class ModelSnapshots {
             output = head.number();
             bytes = snapshot.length();
             taken.incrementAndGet();
-            LOG.debug("snapshot of model {} after output {} written, {} bytes", kind, head.number(), snapshot.length());
+            LOG.debug("wrote a snapshot of model {} after output {}, {} bytes", kind, head.number(), snapshot.length());
         } catch (IOException | RuntimeException unwritable) {
             failed.incrementAndGet();
             LOG.warn("cannot write the snapshot of model {} after output {}", kind, head.number(), unwritable);

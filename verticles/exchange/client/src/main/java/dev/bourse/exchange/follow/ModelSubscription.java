@@ -298,7 +298,7 @@ public final class ModelSubscription implements AutoCloseable {
                     + failure.getMessage();
             LOG.atLevel(state.equals(was) || failure instanceof IllegalStateException ? Level.INFO : Level.WARN)
                     .log("model {} {}", snapshots.kind(), state);
-            LOG.debug("cause of the failed start", failure);
+            LOG.debug("cause of the startup failure", failure);
             retryAt = runtime.nanoTime() + backoff.nextNanos();
             return null;
         }
@@ -356,7 +356,7 @@ public final class ModelSubscription implements AutoCloseable {
             Timelines now = current.askTimelines().orElseGet(source::timelines);
             return now.locate(furthestTimelines(), Math.max(known, recorded)) instanceof Timelines.OnHistory;
         } catch (RuntimeException unanswered) {
-            LOG.debug("the exchange does not tell its timelines", unanswered);
+            LOG.debug("cannot fetch the exchange's timelines", unanswered);
             return false;
         }
     }
@@ -387,15 +387,15 @@ public final class ModelSubscription implements AutoCloseable {
         Timelines.Place place = now.locate(own, last);
         if (place instanceof Timelines.Foreign) {
             throw new ExchangeReplacedException(
-                    "the model belongs to " + own.describe() + ", and the nodes have " + now.describe());
+                    "the model belongs to " + own.describe() + ", but the nodes are running " + now.describe());
         }
         if (!(place instanceof Timelines.Abandoned branch)) {
             return false;
         }
-        String what = "a restore has abandoned outputs " + (branch.fork() + 1) + " to " + last + ", and the nodes have "
+        String what = "a restore discarded outputs " + (branch.fork() + 1) + " to " + last + ", and the nodes are running "
                 + now.describe();
         follower.onAbandoned(what);
-        LOG.warn("{}. Model {} starts again", what, snapshots.kind());
+        LOG.warn("{}. Restarting model {}", what, snapshots.kind());
         restart();
         return true;
     }
@@ -446,7 +446,7 @@ public final class ModelSubscription implements AutoCloseable {
         timesSeeded.incrementAndGet();
         missed.addAndGet(lost);
         time = Math.max(time, exchangeState.time());
-        LOG.warn("needed outputs were purged, started from the state of the exchange after output {}", number);
+        LOG.warn("the required outputs were purged, started from the exchange's state after output {}", number);
         if (lost > 0) {
             LOG.warn("outputs {} to {} were missed", number - lost + 1, number);
         }
@@ -479,7 +479,7 @@ public final class ModelSubscription implements AutoCloseable {
             if (ofExchange.locate(longer, number) instanceof Timelines.Foreign
                     || longer.locate(ofExchange, recorded) instanceof Timelines.Abandoned) {
                 throw new ExchangeReplacedException("output " + number + " belongs to " + longer.describe()
-                        + ", and the nodes have " + ofExchange.describe() + ". Check their exchange.archive");
+                        + ", but the nodes are running " + ofExchange.describe() + ". Check their exchange.archive");
             }
             follow(longer);
         }
@@ -509,7 +509,7 @@ public final class ModelSubscription implements AutoCloseable {
         } else if (!snapshot.follows(buffer, offset, length)) {
             stage = new Rejected(
                     snapshot,
-                    "output " + number + " of this exchange is different, the snapshot belongs to another exchange");
+                    "output " + number + " does not match, so the snapshot belongs to another exchange");
         } else {
             try {
                 begin(
@@ -581,7 +581,7 @@ public final class ModelSubscription implements AutoCloseable {
         try {
             answer = current.askTimelines().orElseGet(source::timelines);
         } catch (RuntimeException unanswered) {
-            LOG.debug("the exchange does not tell its timelines", unanswered);
+            LOG.debug("cannot fetch the exchange's timelines", unanswered);
             return false;
         } finally {
             inquiredAt = runtime.nanoTime();
@@ -594,7 +594,7 @@ public final class ModelSubscription implements AutoCloseable {
         }
         Timelines.Place place = answer.locate(own, snapshot.head().number());
         if (place instanceof Timelines.Abandoned || place instanceof Timelines.Foreign) {
-            discard(snapshot, "it belongs to " + own.describe() + ", and the nodes have " + answer.describe());
+            discard(snapshot, "it belongs to " + own.describe() + ", but the nodes are running " + answer.describe());
             return true;
         }
         return false;

@@ -75,7 +75,7 @@ public final class AeronJournalAnswer implements JournalAnswer {
             // A long part has several fragments.
         }
         if (part == null && (open.isClosed() || open.isEndOfStream())) {
-            throw new IllegalStateException("its answer broke off");
+            throw new IllegalStateException("its response was truncated");
         }
         return part;
     }
@@ -98,7 +98,7 @@ public final class AeronJournalAnswer implements JournalAnswer {
         }
         image = answers.images().stream().findFirst().orElse(null);
         if (image == null && System.nanoTime() - deadline > 0) {
-            throw new IllegalStateException("no answer within " + TIMEOUT_SECONDS + " s");
+            throw new IllegalStateException("no response within " + TIMEOUT_SECONDS + " s");
         }
         return image;
     }

@@ -98,7 +98,7 @@ public final class ArchivedOutputs implements FollowedOutputs {
             }
             Optional<Timelines> newest = found.stream()
                     .max(Comparator.comparingInt(each -> each.current().number()));
-            return newest.orElseThrow(() -> new IllegalStateException("no node serves the exchange: " + refusals));
+            return newest.orElseThrow(() -> new IllegalStateException("no exchange node is available: " + refusals));
         } finally {
             all.forEach(JournalAnswer::close);
         }

@@ -141,7 +141,7 @@ public interface FollowedOutputs extends AutoCloseable {
          * @throws RuntimeException if no state is available
          */
         default ExchangeState exchangeState() {
-            throw new IllegalStateException("this source has no state of the exchange");
+            throw new IllegalStateException("this source cannot provide the exchange's state");
         }
     }
 }

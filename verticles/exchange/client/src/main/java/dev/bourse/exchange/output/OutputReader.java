@@ -70,7 +70,7 @@ public final class OutputReader implements FollowedOutputs {
     public OutputReader(List<? extends OutputNode> sources, long from, long timeoutMillis, ClientRuntime runtime) {
         if (sources.isEmpty() || from < 1) {
             throw new IllegalArgumentException(
-                    "got " + sources.size() + " nodes and first output " + from + ", both must be 1 or more");
+                    "got " + sources.size() + " nodes and first output " + from + ", both must be at least 1");
         }
         this.runtime = runtime;
         this.sources = List.copyOf(sources);
@@ -146,7 +146,7 @@ public final class OutputReader implements FollowedOutputs {
         } else if (now - lastReceivedAt > timeoutNanos) {
             switchNode("no message for " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms");
         } else if (sources.size() > 1 && now - lastUpToDateAt > timeoutNanos) {
-            switchNode("it lags, its last output is " + (sequence.end() - 1) + ", not " + sequence.next());
+            switchNode("it is lagging: its last output is " + (sequence.end() - 1) + ", not " + sequence.next());
         }
         return delivered;
     }

@@ -132,7 +132,7 @@ class ModelHostTest {
                 };
         broken.set(51);
         host.start();
-        await().until(() -> host.failure().orElse(""), equalTo("digest waits after output 50: no such asset"));
+        await().until(() -> host.failure().orElse(""), equalTo("digest is stalled after output 50: no such asset"));
         broken.set(Long.MAX_VALUE);
         await().until(host::number, equalTo(100L));
         assertThat(host.failure()).isEmpty();

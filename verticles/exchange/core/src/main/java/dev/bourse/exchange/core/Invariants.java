@@ -149,7 +149,7 @@ final class Invariants {
         }
         return exits.activeLots > position
                         && instrument.triggers().deferredExits.firstKey() != Exits.UNCOVERED
-                ? " and its like could trade more than their position"
+                ? " and the other exit orders of its kind could trade more than the position"
                 : null;
     }
 

@@ -95,13 +95,13 @@ final class OutputChecksums {
         long number = logged.firstNumber();
         for (int at = logged.limit(); at < offset + length; at += Integer.BYTES, number++) {
             if (number > last) {
-                throw new DivergenceException(commandNumber, number, "this build has no such output");
+                throw new DivergenceException(commandNumber, number, "this build does not produce that output");
             }
             if (number > verified) {
                 long own = kept[slot(number)];
                 if ((int) own != buffer.getInt(at, ByteOrder.LITTLE_ENDIAN) && !listener.waivesChecksum(number)) {
                     long command = commandNumber - ((int) commandNumber - (int) (own >>> Integer.SIZE));
-                    throw new DivergenceException(command, number, "the journal has another checksum of it");
+                    throw new DivergenceException(command, number, "its checksum does not match the journal");
                 }
                 verified = number;
             }

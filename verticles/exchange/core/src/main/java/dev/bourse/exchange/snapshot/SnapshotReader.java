@@ -38,12 +38,12 @@ public final class SnapshotReader extends Snapshot {
         this.in = in;
         readBytes(Long.BYTES + Integer.BYTES, "the header");
         if (view.getLong(0) != SnapshotWriter.MAGIC) {
-            throw new SnapshotException("not a snapshot: the first bytes are wrong");
+            throw new SnapshotException("not a snapshot: invalid magic number");
         }
         int version = view.getInt(Long.BYTES);
         if (version != SnapshotWriter.VERSION) {
             throw new SnapshotException(
-                    "the version of the snapshot must be " + SnapshotWriter.VERSION + ", but is " + version);
+                    "the snapshot version must be " + SnapshotWriter.VERSION + ", but is " + version);
         }
     }
 
@@ -80,7 +80,7 @@ public final class SnapshotReader extends Snapshot {
         }
         readBytes(2 * Long.BYTES, "the trailer");
         if (view.getLong(0) != count || view.getLong(Long.BYTES) != hash.value()) {
-            throw new SnapshotException("the snapshot is damaged: the count or the hash of its numbers is wrong");
+            throw new SnapshotException("the snapshot is damaged: value count or hash mismatch");
         }
     }
 
@@ -98,7 +98,7 @@ public final class SnapshotReader extends Snapshot {
         checksum.reset();
         checksum.update(bytes, 0, length);
         if ((int) checksum.getValue() != expected) {
-            throw new SnapshotException("block " + blocks + " is damaged: its checksum is wrong");
+            throw new SnapshotException("block " + blocks + " is damaged: checksum mismatch");
         }
         at = 0;
         end = length;

@@ -36,14 +36,14 @@ class BrokenRuleTest {
      */
     private static final String CASES = """
         PRICE=-1 | price: The price -0.01 must be above 0
-        ORDER_TYPE=LIMIT | price: A limit order needs a price
-        PRICE=9900 QUANTITY=0 | quantity: The order needs a quantity above 0
-        ORDER_TYPE=STOP STOP_PRICE=10100 | price: A stop buy needs a highest price, unless it is reduce-only
+        ORDER_TYPE=LIMIT | price: A limit order requires a price
+        PRICE=9900 QUANTITY=0 | quantity: The quantity must be above 0
+        ORDER_TYPE=STOP STOP_PRICE=10100 | price: A buy stop requires a maximum price unless it is reduce-only
         ORDER_TYPE=MARKET PRICE=9900 | price: A market order cannot have a limit price
-        SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC PRICE=9900 | price: A stop sell cannot have a limit price
+        SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC PRICE=9900 | price: A sell stop cannot have a limit price
         TIME_IN_FORCE=FOK_BUDGET PRICE=9900 | price: A budget order cannot have a limit price
         PRICE=9900 STOP_PRICE=10100 | stopPrice: A limit order cannot have a stop price
-        SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC | stopPrice: A stop order needs a stop price
+        SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC | stopPrice: A stop order requires a stop price
         ORDER_TYPE=MARKET | \
             timeInForce: The time in force of a market order must be ioc, fok, opg, cls or gfa, but is gtc
         ORDER_TYPE=STOP_LIMIT PRICE=10200 STOP_PRICE=10100 TIME_IN_FORCE=FOK | \
@@ -63,19 +63,19 @@ class BrokenRuleTest {
         PRICE=9900 EXPIRE_TIME=9000000 | expireTime: An order with gtc cannot have an expire time
         SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC STOP_PRICE=9900 EXPIRE_TIME=9000000 | \
             expireTime: A stop with ioc cannot have an expire time
-        PRICE=9900 TIME_IN_FORCE=GTD | expireTime: An order with gtd needs an expire time
+        PRICE=9900 TIME_IN_FORCE=GTD | expireTime: A gtd order requires an expire time
         PRICE=9900 TIME_IN_FORCE=GTD EXPIRE_TIME=1000000 | expireTime: The expire time 1970-01-01T00:00:01Z has passed
-        TIME_IN_FORCE=FOK_BUDGET | funds: A budget order needs funds above 0
+        TIME_IN_FORCE=FOK_BUDGET | funds: A budget order requires funds above 0
         PRICE=9900 FUNDS=1 | funds: A limit order cannot have funds
         SIDE=SELL ORDER_TYPE=MARKET TIME_IN_FORCE=IOC FUNDS=1 | funds: A market sell cannot have funds
         PRICE=9900 AMOUNT=500 | amount: An order cannot have both an amount and a quantity
-        QUANTITY=0 TIME_IN_FORCE=FOK_BUDGET AMOUNT=500 | amount: A budget order needs a quantity
-        QUANTITY=0 ORDER_TYPE=MARKET TIME_IN_FORCE=FOK AMOUNT=500 | amount: A fill-or-kill market order needs a quantity
+        QUANTITY=0 TIME_IN_FORCE=FOK_BUDGET AMOUNT=500 | amount: A budget order requires a quantity
+        QUANTITY=0 ORDER_TYPE=MARKET TIME_IN_FORCE=FOK AMOUNT=500 | amount: A fill-or-kill market order requires a quantity
         QUANTITY=0 ORDER_TYPE=MARKET TIME_IN_FORCE=IOC AMOUNT=500 MINIMUM_QUANTITY=1 | \
             minimumQuantity: A market order for an amount cannot have a minimum quantity
         QUANTITY=0 ORDER_TYPE=MARKET TIME_IN_FORCE=IOC AMOUNT=500 | \
-            amount: The amount 5.00 does not trade a whole lot in the book
-        QUANTITY=0 PRICE=9900 AMOUNT=500 | amount: The amount 5.00 does not trade a whole lot at the order's price
+            amount: The amount 5.00 is less than one lot at the prices in the book
+        QUANTITY=0 PRICE=9900 AMOUNT=500 | amount: The amount 5.00 is less than one lot at the order's price
         ORDER_TYPE=MARKET TIME_IN_FORCE=IOC OCO_STOP_PRICE=10100 | orderType: A market order cannot be one-cancels-other
         PRICE=9900 OCO_STOP_PRICE=10100 TIME_IN_FORCE=IOC | \
             timeInForce: The time in force of a one-cancels-other order must be gtc, day or gtd, but is ioc
@@ -86,10 +86,10 @@ class BrokenRuleTest {
             stopPrice: The stop price 101.00 must be below the last price, 100.00
         PRICE=9900 OCO_LIMIT_PRICE=9900 | stopLimitPrice: Only a one-cancels-other order can have a stop limit
         PRICE=9900 OCO_STOP_PRICE=10100 | \
-            stopLimitPrice: A one-cancels-other buy needs a limit for its stop, unless it is reduce-only
+            stopLimitPrice: A one-cancels-other buy requires a stop limit price unless it is reduce-only
         PRICE=9900 OCO_STOP_PRICE=10100 OCO_LIMIT_PRICE=20000 | \
             stopLimitPrice: The stop limit 200.00 is too far from the stop price, 101.00
-        PRICE=9900 TRAILING_BPS=100 | trailingBps: A limit order cannot trail
+        PRICE=9900 TRAILING_BPS=100 | trailingBps: A limit order cannot be a trailing stop
         SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC TRAILING_BPS=100 TRAILING_DISTANCE=1 | \
             trailingBps: A stop cannot trail both by a distance and by basis points
         SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC TRAILING_BPS=6000 | \
@@ -97,12 +97,12 @@ class BrokenRuleTest {
         SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC TRAILING_DISTANCE=20000 | \
             trailingDistance: The trail is so wide that the stop price would not be above 0
         new: SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC TRAILING_DISTANCE=1 | \
-            stopPrice: A trailing stop needs a stop price while there is no last price
+            stopPrice: A trailing stop requires a stop price until the instrument has a last price
         PRICE=9900 OCO_STOP_PRICE=10100 TAKE_PROFIT_PRICE=11000 | \
             takeProfitPrice: A one-cancels-other order cannot have a bracket
         SIDE=SELL PRICE=9900 TAKE_PROFIT_PRICE=9800 | \
             takeProfitPrice: A sell can have a bracket only if it is a short sale
-        PRICE=9900 STOP_LOSS_LIMIT_PRICE=9000 | stopLossLimitPrice: A limit for the stop loss needs a stop loss
+        PRICE=9900 STOP_LOSS_LIMIT_PRICE=9000 | stopLossLimitPrice: A stop-loss limit price requires a stop loss
         ORDER_TYPE=MARKET TIME_IN_FORCE=IOC STOP_LOSS_PRICE=10010 | \
             stopLossPrice: The stop loss 100.10 must be below the last price, 100.00
         ORDER_TYPE=MARKET TIME_IN_FORCE=IOC TAKE_PROFIT_PRICE=9990 | \
@@ -132,32 +132,32 @@ class BrokenRuleTest {
         REDUCE_ONLY=1 POST_ONLY=1 | reduceOnly: A reduce-only order cannot be post-only
         REDUCE_ONLY=1 DISPLAY_QUANTITY=1 | reduceOnly: A reduce-only order cannot be an iceberg
         REDUCE_ONLY=1 MINIMUM_QUANTITY=1 | reduceOnly: A reduce-only order cannot have a minimum quantity
-        CLOSE_POSITION=1 | quantity: The quantity 10 must be left out of an order that closes the position
+        CLOSE_POSITION=1 | quantity: The quantity 10 must be omitted from an order that closes the position
         QUANTITY=0 CLOSE_POSITION=1 AMOUNT=500 | \
-            amount: The amount 5.00 must be left out of an order that closes the position
+            amount: The amount 5.00 must be omitted from an order that closes the position
         QUANTITY=0 SIDE=SELL CLOSE_POSITION=1 POST_ONLY=1 | closePosition: A reduce-only order cannot be post-only
         auction: PRICE=9900 MINIMUM_QUANTITY=1 | \
             minimumQuantity: During an auction, an order cannot have a minimum quantity
-        auction: PRICE=9900 TIME_IN_FORCE=IOC | timeInForce: An order with ioc cannot wait for the end of the auction
+        auction: PRICE=9900 TIME_IN_FORCE=IOC | timeInForce: An order with ioc is not accepted during an auction
         key: SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC STOP_PRICE=9000 | \
-            price: An API key with a collar needs a limit for the stop order
+            price: An API key with a collar requires a limit price on the stop order
         key: SIDE=SELL PRICE=10500 OCO_STOP_PRICE=9000 | \
-            stopLimitPrice: An API key with a collar needs a limit for the stop leg
+            stopLimitPrice: An API key with a collar requires a limit price on the stop leg
         key: PRICE=9900 STOP_LOSS_PRICE=9000 | \
-            stopLossLimitPrice: An API key with a collar needs a limit for the stop loss
-        key: ORDER_TYPE=MARKET TIME_IN_FORCE=CLS | price: An API key with a collar needs a limit for an order that waits
-        new key: PRICE=9900 | price: An API key with a collar needs a market price, and the instrument has none yet
+            stopLossLimitPrice: An API key with a collar requires a limit price on the stop loss
+        key: ORDER_TYPE=MARKET TIME_IN_FORCE=CLS | price: An API key with a collar requires a limit price on a resting order
+        new key: PRICE=9900 | price: An API key with a collar requires a market price, but the instrument has none yet
         SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC STOP_PRICE=9900 > PRICE=9800 | \
-            price: An open order without a limit cannot get one
-        PRICE=9900 > STOP_PRICE=10100 | stopPrice: The order waits for no stop price
+            price: A limit price cannot be added to an open order
+        PRICE=9900 > STOP_PRICE=10100 | stopPrice: The order has no untriggered stop price
         PRICE=9900 > DISPLAY_QUANTITY=2 | displayQuantity: An open order cannot become an iceberg
-        PRICE=9900 > EXPIRE_TIME=9000000 | expireTime: An open order without an expire time cannot get one
+        PRICE=9900 > EXPIRE_TIME=9000000 | expireTime: An expire time cannot be added to an open order
         ORDER_TYPE=STOP_LIMIT PRICE=10200 STOP_PRICE=10100 > TRAILING_BPS=100 | \
             trailingBps: An open order cannot become a trailing stop
         SIDE=SELL ORDER_TYPE=STOP_LIMIT PRICE=10400 STOP_PRICE=10500 ACTIVATION_PRICE=10500 IF_TOUCHED=1 > \
             STOP_PRICE=10600 | stopPrice: The stop cannot change before a trade has reached the activation price, 105.00
-        PRICE=9900 > STOP_LOSS_PRICE=9000 | stopLossPrice: An open order cannot get a bracket
-        QUANTITY=0 PRICE=9900 AMOUNT=20000 > QUANTITY=3 | quantity: A buy for the amount 200.00 cannot grow to 3
+        PRICE=9900 > STOP_LOSS_PRICE=9000 | stopLossPrice: A bracket cannot be added to an open order
+        QUANTITY=0 PRICE=9900 AMOUNT=20000 > QUANTITY=3 | quantity: A buy for the amount 200.00 cannot be increased to 3
         QUANTITY=0 PRICE=9900 AMOUNT=20000 > PRICE=10100 | \
             price: At 101.00, the buy would cost more than its amount, 200.00
         """;

@@ -54,7 +54,7 @@ class OutputChecksumsTest {
     @Test
     void aMissingOutputIsADifference() {
         assertThatThrownBy(() -> new Replica().open(1, COMMANDS - 1).read(leader))
-                .hasMessageContaining("this build has no such output");
+                .hasMessageContaining("this build does not produce that output");
     }
 
     @Test

@@ -57,10 +57,10 @@ class SnapshotTest {
     @Example
     @Label("the error message names the problem")
     void theErrorMessageNamesTheProblem() {
-        assertThatThrownBy(() -> read(new byte[100], 1)).hasMessage("not a snapshot: the first bytes are wrong");
+        assertThatThrownBy(() -> read(new byte[100], 1)).hasMessage("not a snapshot: invalid magic number");
         byte[] newer = write(1);
         newer[8] = 9;
-        assertThatThrownBy(() -> read(newer, 1)).hasMessage("the version of the snapshot must be 1, but is 9");
+        assertThatThrownBy(() -> read(newer, 1)).hasMessage("the snapshot version must be 1, but is 9");
         assertThatThrownBy(() -> read(write(1, 2), 1)).hasMessage("the snapshot has more data than expected");
         assertThatThrownBy(() -> read(write(1), 2)).hasMessage("the snapshot ends early");
     }

@@ -99,8 +99,8 @@ public record ArchiveContents(
      */
     public static ArchiveContents read(Path path) throws IOException {
         if (!exists(path)) {
-            throw new IOException(path + " is neither an archive with a file " + INDEX
-                    + " nor the directory of a node, such as data/exchange/node-0");
+            throw new IOException(path + " is neither an archive (it has no " + INDEX
+                    + " file) nor a node directory such as data/exchange/node-0");
         }
         if (isNode(path)) {
             return NodeFiles.contents(path);
@@ -136,7 +136,7 @@ public record ArchiveContents(
 
     private static Segment file(Path folder, String[] words, int at, Optional<StreamLayout> layout) throws IOException {
         if (!words[at].matches("(journal|snapshots)/\\w[\\w.-]*")) {
-            throw new IOException("the index of " + folder + " names the file '" + words[at] + "' outside of it");
+            throw new IOException("the index of " + folder + " refers to file '" + words[at] + "', which is outside the archive");
         }
         long base = Long.parseLong(words[at + 1]);
         long length = Long.parseLong(words[at + 2]);
@@ -185,11 +185,11 @@ public record ArchiveContents(
         JournalHead other = newer.head;
         if (!head.isOfSameExchange(other)) {
             throw new IOException(name + " belongs to " + head.timelines().describe() + ", and " + newer.name + " to "
-                    + other.timelines().describe() + ". Each exchange needs a folder of its own");
+                    + other.timelines().describe() + ". Each exchange needs a separate directory");
         }
         boolean same = head.isOnSameTimeline(other);
         if (!same && other.timeline() <= head.timeline()) {
-            throw new IOException(name + " has gone on with timeline " + head.timeline() + " after a restore, and "
+            throw new IOException(name + " continued on timeline " + head.timeline() + " after a restore, but "
                     + newer.name + " is on " + (other.timeline() == head.timeline() ? "another " : "")
                     + "timeline " + other.timeline() + ". Only one of them may run");
         }
@@ -354,7 +354,7 @@ public record ArchiveContents(
         long from = later.getFirst().position() - 1;
         return new ArchiveContents(
                 name + " (only release " + DataVersion.OLDEST_RELEASE
-                        + " replays its part before the first snapshot of version " + DataVersion.OLDEST + ")",
+                        + " can replay the part before the first snapshot of version " + DataVersion.OLDEST + ")",
                 head,
                 geometry,
                 journal.stream().map(part -> part.between(from, Segment.OPEN)).toList(),

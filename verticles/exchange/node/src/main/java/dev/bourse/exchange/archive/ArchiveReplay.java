@@ -201,7 +201,7 @@ public final class ArchiveReplay implements AutoCloseable {
     }
 
     private static IOException beginsLater(ArchiveContents contents) {
-        return new IOException("the journal of " + contents.name() + " begins after this moment"
+        return new IOException("the journal of " + contents.name() + " begins after the requested point"
                 + contents.snapshots().stream()
                         .limit(contents.hasBeginning() ? 0 : 1)
                         .map(first -> ", at " + Instant.EPOCH.plus(first.time(), ChronoUnit.MICROS))

@@ -69,7 +69,7 @@ final class ArchiveSubscription implements FollowedOutputs {
     @Override
     public int poll(NumberedOutputConsumer newConsumer) {
         if (next < first) {
-            throw new OutputsPurgedException("archive " + archive + " is replayed from output " + first + " on");
+            throw new OutputsPurgedException("archive " + archive + " can only be replayed from output " + first);
         }
         consumer = newConsumer;
         long nextBefore = next;

@@ -59,7 +59,7 @@ public record Catalog(List<CatalogEntry> recordings, Set<Long> deleted, long nex
                 && entry.wrap(buffer, at, ENTRY, VERSION).length() != 0) {
             int length = entry.length();
             if (length < RecordingDescriptorDecoder.BLOCK_LENGTH || length > bytes.length - at - ENTRY) {
-                throw new Damage(file, "the entry at byte " + at + " has the length " + length);
+                throw new Damage(file, "the entry at byte " + at + " has invalid length " + length);
             }
             CatalogEntry recording = new CatalogEntry(Arrays.copyOfRange(bytes, at + ENTRY, at + ENTRY + length));
             if (checksum(recording.descriptor()) != entry.checksum()) {
@@ -67,7 +67,7 @@ public record Catalog(List<CatalogEntry> recordings, Set<Long> deleted, long nex
                 recording = recording.between(recording.start(), CatalogEntry.OPEN);
             }
             if (checksum(recording.descriptor()) != entry.checksum() || recording.id() >= header.nextRecordingId()) {
-                throw new Damage(file, "the entry at byte " + at + " does not have its checksum");
+                throw new Damage(file, "the entry at byte " + at + " fails its checksum");
             }
             if (entry.stateRaw() == RecordingState.VALID.value()) {
                 recordings.add(recording);
@@ -101,10 +101,10 @@ public record Catalog(List<CatalogEntry> recordings, Set<Long> deleted, long nex
     public Catalog requireAll(Path file, Set<Long> journals, Set<Long> files) throws Damage {
         Set<Long> ids = recordings.stream().map(CatalogEntry::id).collect(Collectors.toSet());
         if (!ids.containsAll(journals)) {
-            throw new Damage(file, "it lacks the journal");
+            throw new Damage(file, "it has no entry for the journal");
         }
         if (!files.stream().allMatch(id -> ids.contains(id) || deleted.contains(id))) {
-            throw new Damage(file, "it lacks a recording whose files exist");
+            throw new Damage(file, "it has no entry for a recording whose files exist");
         }
         return this;
     }

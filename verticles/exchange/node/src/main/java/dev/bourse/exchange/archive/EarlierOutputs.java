@@ -109,7 +109,7 @@ public final class EarlierOutputs {
                 batches = null;
             }
         } catch (IOException damaged) {
-            LOG.warn("only the journal's checksums verify a part of the replay: {}", damaged.getMessage());
+            LOG.warn("part of the replay is verified only by the journal's checksums: {}", damaged.getMessage());
             batches = null;
         }
     }

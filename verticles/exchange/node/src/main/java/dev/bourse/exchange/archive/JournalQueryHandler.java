@@ -89,7 +89,7 @@ public final class JournalQueryHandler implements AutoCloseable {
         if (stretch.hasBeginning()) {
             use(stretch.journal().subList(0, 1), () -> version[0] = StoredVersions.atStart(stretch));
             if (version[0] < DataVersion.OLDEST) {
-                notes.add("only release " + DataVersion.OLDEST_RELEASE + " replays its beginning");
+                notes.add("only release " + DataVersion.OLDEST_RELEASE + " can replay its beginning");
             }
         }
         return version[0] >= DataVersion.OLDEST;

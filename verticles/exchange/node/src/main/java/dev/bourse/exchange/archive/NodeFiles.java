@@ -70,7 +70,7 @@ public final class NodeFiles {
             }
             Segment whole = new Segment(file, base, base, base + checksum.get().length(), checksum, layout);
             if (!Checksum.of(List.of(whole)).equals(checksum.get())) {
-                throw new IOException(file + " is damaged: its checksum is wrong");
+                throw new IOException(file + " is damaged: checksum mismatch");
             }
         }
 

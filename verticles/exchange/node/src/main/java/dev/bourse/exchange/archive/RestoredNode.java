@@ -46,7 +46,7 @@ public final class RestoredNode {
      */
     public static void restore(ArchiveContents contents, long outputsSince, Path directory) throws IOException {
         if (ArchiveContents.isNode(directory)) {
-            throw new IOException(directory + " has a journal already, choose another directory");
+            throw new IOException(directory + " already contains a journal, choose another directory");
         }
         List<ArchiveContents> stretches = contents.stretches();
         if (stretches.isEmpty()) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code match FILE}: applies a command file to an empty order book and writes the results. */
 @Command(
         name = "match",
-        description = {"Applies a file of order commands to an empty order book.", "Files that end with .gz are gzip."})
+        description = {"Applies a file of order commands to an empty order book.", "Files ending in .gz are gzip-compressed."})
 public final class MatchTool implements Callable<Integer> {
 
     @Parameters(paramLabel = "FILE", description = "The command file, .csv or .csv.gz.")
@@ -40,7 +40,7 @@ public final class MatchTool implements Callable<Integer> {
     @Option(
             names = "--checkpoints",
             paramLabel = "OUT",
-            description = "Write the book's figures after each 100,000 commands.")
+            description = "Write order book statistics every 100,000 commands.")
     private @Nullable Path checkpointsFile;
 
     @Option(

@@ -83,7 +83,7 @@ final class DamageMonitor {
         } catch (Damage list) {
             ofList = list;
             pausedTicks = 0;
-            report(list, "A new start of the node repairs it");
+            report(list, "Restart the node to repair it");
         }
         counts.damagedFiles.set(damaged.size() + (ofList == null ? 0L : 1L));
         if (!due) {
@@ -165,8 +165,8 @@ final class DamageMonitor {
             report(
                     damage,
                     self.members() == 1
-                            ? "A new start of the node records the outputs again"
-                            : "The node fetches a copy as soon as the others can trade without it");
+                            ? "Restart the node to rebuild the outputs"
+                            : "The node will fetch a copy as soon as the other nodes have a quorum without it");
             return;
         }
         List<Inventory.Snapshot> snapshots = inventory.snapshots();
@@ -177,7 +177,7 @@ final class DamageMonitor {
         if (needed) {
             components.requestSnapshot();
         }
-        report(damage, "There is no good copy. After the next snapshot, a start does not need the file");
+        report(damage, "No intact copy exists. After the next snapshot, the file is no longer needed for startup");
     }
 
     /** With a single node, readers have no other node to fail over to. */
@@ -186,7 +186,7 @@ final class DamageMonitor {
                 && inventory.recording(damage.recording()).orElseThrow().isOutputs()) {
             lists.note(damage);
             components.end(
-                    new StartFailure(damage.getMessage() + ". Start the node again, and it records the outputs anew"));
+                    new StartFailure(damage.getMessage() + ". Restart the node to rebuild the outputs"));
         }
     }
 

@@ -120,8 +120,8 @@ final class FolderCheck {
         }
         store(kept);
         seal.note(Damage.NO_RECORDING, 0);
-        repaired.accept(damage.getMessage() + ". The outputs are recorded again from position " + start
-                + " of the journal" + (reaches ? "" : ", and readers get older ones from another node or the archive"));
+        repaired.accept(damage.getMessage() + ". The outputs will be rebuilt from position " + start
+                + " of the journal" + (reaches ? "" : ", and readers will fetch older ones from another node or the archive"));
     }
 
     /** Returns null if the node has nothing. */
@@ -191,7 +191,7 @@ final class FolderCheck {
                 .map(entry -> entry.isSnapshot() && recordings.contains(entry.recording()) ? entry.withdrawn() : entry)
                 .toList();
         if (!changed.equals(entries)) {
-            LOG.info("discarding the recordings {} of incomplete snapshots in {}", recordings, folder.path());
+            LOG.info("discarding incomplete snapshot recordings {} in {}", recordings, folder.path());
             seal.replaceLog(changed);
         }
         return changed;
@@ -266,7 +266,7 @@ final class FolderCheck {
             first = first == null ? damage : first;
         }
         Damage cause = Objects.requireNonNullElseGet(
-                first, () -> new Damage(folder.catalog(), "it lacks the snapshot of position " + newest));
+                first, () -> new Damage(folder.catalog(), "it has no entry for the snapshot at position " + newest));
         if (start < 0) {
             throw cause;
         }
@@ -279,8 +279,8 @@ final class FolderCheck {
         }
         Inventory earlier = withdrawAfter(inventory, start);
         store(earlier.recordings());
-        repaired.accept(cause.getMessage() + ". The node starts from position " + start
-                + " of the journal, and takes the snapshot again");
+        repaired.accept(cause.getMessage() + ". The node will start from journal position " + start
+                + " and retake the snapshot");
         return earlier;
     }
 
@@ -305,7 +305,7 @@ final class FolderCheck {
             }
             if (recording.length() == 0 || positionIn(recording) != snapshot.position()) {
                 return new Damage(
-                        folder.segment(recording, 0), "it is not the snapshot of position " + snapshot.position());
+                        folder.segment(recording, 0), "it is not the snapshot for position " + snapshot.position());
             }
         }
         return null;

@@ -72,7 +72,7 @@ final class FolderCopy {
         NodeReport report = source.report();
         Inventory theirs = report.inventory();
         if (theirs == null || !report.canRun() || theirs.end().compareTo(plan.minEnd()) < 0) {
-            throw new IOException("its journal is not as new as needed");
+            throw new IOException("its journal is too far behind");
         }
         NodeFolder.delete(staged.path());
         Files.createDirectories(staged.archive());
@@ -122,7 +122,7 @@ final class FolderCopy {
         }
         CatalogEntry journal = copy(theirs.journal());
         if (journal == null) {
-            throw new IOException("the last file of its journal is damaged");
+            throw new IOException("its last journal file is damaged");
         }
         copied.add(journal);
         copied.sort((one, other) -> Long.compare(one.id(), other.id()));
@@ -163,8 +163,8 @@ final class FolderCopy {
         }
         long room = free() - reserve - needed;
         if (room < (complete ? outputs : 0)) {
-            throw new IOException("the disk of " + own.path() + " has " + (free() >> 20)
-                    + " MB free, and the copy needs " + ((needed + reserve + (complete ? outputs : 0)) >> 20) + " MB");
+            throw new IOException("the disk holding " + own.path() + " has " + (free() >> 20)
+                    + " MB free, but the copy needs " + ((needed + reserve + (complete ? outputs : 0)) >> 20) + " MB");
         }
         return room;
     }

@@ -144,7 +144,7 @@ public final class NodeRepair implements AutoCloseable {
         CloseHelper.quietCloseAll(server, source);
         try {
             if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("node {}: the thread of repairs did not end within {} s", self.node(), CLOSE_SECONDS);
+                LOG.warn("node {}: the repair thread did not exit within {} s", self.node(), CLOSE_SECONDS);
             }
             Running now = running;
             if (now != null) {
@@ -207,7 +207,7 @@ public final class NodeRepair implements AutoCloseable {
         }
         Damage damage = state.finding().damage();
         if (damage != null) {
-            throw new StartFailure(damage.getMessage() + ". There is no good copy. " + RESTORE);
+            throw new StartFailure(damage.getMessage() + ". No intact copy exists. " + RESTORE);
         }
         launch(state);
     }
@@ -261,7 +261,7 @@ public final class NodeRepair implements AutoCloseable {
     private static String need(FolderCheck.Finding found) {
         return found.damage() != null
                 ? String.valueOf(found.damage().getMessage())
-                : found.isEmpty() ? "it has no journal" : "the others have deleted the journal that it lacks";
+                : found.isEmpty() ? "it has no journal" : "the other nodes have deleted the part of the journal that it is missing";
     }
 
     /** @param needed whether a copy with damaged files left out is better than none */
@@ -307,7 +307,7 @@ public final class NodeRepair implements AutoCloseable {
         counts.copies.incrementAndGet();
         wasStuck = false;
         LOG.warn(
-                "node {} has replaced its files by {} kB from node {}, because {}",
+                "node {} replaced its files with {} kB from node {}, because {}",
                 self.node(),
                 bytes >> 10,
                 node,
@@ -351,10 +351,9 @@ public final class NodeRepair implements AutoCloseable {
         requireSameSecrets(survey);
         Optional<NodeReport> other = survey.otherOrigin(own);
         if (other.isPresent()) {
-            throw new StartFailure(self.directory() + " does not belong to the other nodes: it has "
-                    + own.head().describeOrigin() + ", and node " + other.get().node() + " has "
-                    + other.get().head().describeOrigin() + ". If they are right, move the directory away and start"
-                    + " this node again. Otherwise restore all nodes alike");
+            throw new StartFailure(self.directory() + " does not match the other nodes: it has "
+                    + own.head().describeOrigin() + ", but node " + other.get().node() + " has "
+                    + other.get().head().describeOrigin() + ". If the other nodes are correct, move the directory aside and restart this node." + " Otherwise, restore all nodes from the same backup");
         }
         return survey.ofSameOrigin(own);
     }
@@ -367,8 +366,7 @@ public final class NodeRepair implements AutoCloseable {
         Optional<ProcessRole> wrong = survey.wrongSecret();
         if (wrong.isPresent() && !hasComparedSecrets) {
             throw new StartFailure(
-                    self.secrets().resolve(wrong.get().file()) + " is damaged or was replaced: the other nodes"
-                            + " have another secret. Copy the file from one of them, and start this node again");
+                    self.secrets().resolve(wrong.get().file()) + " is damaged or was replaced: the other nodes have a different secret." + " Copy the file from one of them and restart this node");
         }
         hasComparedSecrets |= survey.otherSecrets().size() == self.members() - 1;
     }
@@ -430,7 +428,7 @@ public final class NodeRepair implements AutoCloseable {
                 }
             } catch (IOException | UncheckedIOException passing) {
                 // A full or broken disk ends the node through its other components.
-                LOG.debug("node {} cannot look at its files", self.node(), passing);
+                LOG.debug("node {} cannot inspect its files", self.node(), passing);
             }
         }
 
@@ -448,7 +446,7 @@ public final class NodeRepair implements AutoCloseable {
             stuckTicks = stands ? stuckTicks + TICKS_A_SECOND : 0;
             committed = own.committed();
             if (survey.hasLeftBehind(own)) {
-                restart("the others have deleted the journal that it lacks");
+                restart("the other nodes have deleted the part of the journal that it is missing");
             } else if (stuckTicks >= STUCK_TICKS) {
                 wasStuck = true;
                 restart("it has not caught up for " + STUCK_TICKS / TICKS_A_SECOND + " s");
@@ -456,7 +454,7 @@ public final class NodeRepair implements AutoCloseable {
         }
 
         private void restart(String why) {
-            LOG.warn("node {} stops to repair itself: {}", self.node(), why);
+            LOG.warn("node {} is stopping to repair itself: {}", self.node(), why);
             activity = "checking its files, because " + why;
             running = null;
             withdraw();
@@ -468,7 +466,7 @@ public final class NodeRepair implements AutoCloseable {
             try {
                 lists.protect(components.progress(), false);
             } catch (IOException unreadable) {
-                LOG.debug("node {} cannot seal its lists", self.node(), unreadable);
+                LOG.debug("node {} cannot checksum its metadata files", self.node(), unreadable);
             }
             lists.close();
         }
@@ -493,8 +491,8 @@ public final class NodeRepair implements AutoCloseable {
             }
             String what = switch (progress.election()) {
                 case INIT -> "loading its snapshot";
-                case LEADER_REPLAY, FOLLOWER_REPLAY -> "applying its journal, at position " + progress.committed();
-                default -> behind < 0 ? "no leader is elected" : "catching up, " + behind + " bytes behind the leader";
+                case LEADER_REPLAY, FOLLOWER_REPLAY -> "replaying its journal, at position " + progress.committed();
+                default -> behind < 0 ? "no leader has been elected" : "catching up, " + behind + " bytes behind the leader";
             };
             return Optional.of(what + " (" + progress.election() + ")");
         }

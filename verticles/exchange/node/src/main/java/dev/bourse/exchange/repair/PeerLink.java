@@ -88,7 +88,7 @@ final class PeerLink implements AutoCloseable {
             socket.connect(address(self, node), CONNECT_MILLIS);
             PeerLink link = new PeerLink(self, socket, true);
             if (link.peer != node) {
-                throw new IOException("node " + link.peer + " answers at its address");
+                throw new IOException("its address is in use by node " + link.peer);
             }
             return link;
         } catch (IOException failed) {
@@ -136,7 +136,7 @@ final class PeerLink implements AutoCloseable {
         }
         byte[] message = read(length);
         if (!MessageDigest.isEqual(read(SIGNATURE), sign(mac, !client, received++, message))) {
-            throw new IOException("a message of node " + peer + " has an invalid signature");
+            throw new IOException("a message from node " + peer + " has an invalid signature");
         }
         return message;
     }
@@ -148,7 +148,7 @@ final class PeerLink implements AutoCloseable {
 
     private void requireTrust() throws IOException {
         if (!isTrusted()) {
-            throw new IOException("it has another secret of a node");
+            throw new IOException("it has a different node secret");
         }
     }
 

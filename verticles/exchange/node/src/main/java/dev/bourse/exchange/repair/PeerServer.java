@@ -127,7 +127,7 @@ final class PeerServer implements AutoCloseable {
                 }
             }
         } catch (IOException | RuntimeException ended) {
-            LOG.trace("a connection to node {} has ended", self.node(), ended);
+            LOG.trace("a connection to node {} was closed", self.node(), ended);
         } finally {
             connections.remove(socket);
         }

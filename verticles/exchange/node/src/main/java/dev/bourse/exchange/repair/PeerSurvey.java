@@ -138,7 +138,7 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
         // acknowledged.
         Copy copy = copy(reports, own.end(), own);
         return copy.sources().isEmpty()
-                ? new Wait("no other node that answers has all of its journal" + describe(), isStuck())
+                ? new Wait("no reachable node has all of its journal" + describe(), isStuck())
                 : copy;
     }
 
@@ -155,11 +155,11 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
                 reports.stream().filter(report -> report.inventory() != null).toList();
         int needed = members - majority() + 1;
         if (own.hasNothing() && reports.stream().allMatch(NodeReport::hasNothing)) {
-            return new Wait("a new exchange begins when all " + members + " nodes answer" + describe(), false);
+            return new Wait("a new exchange starts only when all " + members + " nodes are reachable" + describe(), false);
         }
         if (witnesses.size() < needed) {
             return new Wait(
-                    "it needs " + needed + " other nodes with a journal to be sure that no answered order is lost"
+                    "it needs " + needed + " other nodes with a journal to guarantee that no acknowledged order is lost"
                             + describe(),
                     allAnswered());
         }
@@ -176,7 +176,7 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
                 .orElseThrow();
         Copy copy = copy(reports, newest, own);
         return copy.sources().isEmpty()
-                ? new Wait("the node with the newest journal is damaged" + describe(), isStuck())
+                ? new Wait("the node with the latest journal is damaged" + describe(), isStuck())
                 : copy;
     }
 
@@ -227,7 +227,7 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
         Map<Integer, String> nodes = new TreeMap<>();
         otherSecrets.forEach((node, roles) -> {
             if (roles.contains(ProcessRole.NODE)) {
-                nodes.put(node, "has another secret");
+                nodes.put(node, "has a different secret");
             }
         });
         for (NodeReport report : reports) {

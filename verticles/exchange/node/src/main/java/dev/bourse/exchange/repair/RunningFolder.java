@@ -56,7 +56,7 @@ final class RunningFolder {
                 return new Inventory(entries, recordings, seal.vote());
             }
         }
-        throw new IOException("a recording is just beginning or ending");
+        throw new IOException("a recording is starting or stopping");
     }
 
     /**

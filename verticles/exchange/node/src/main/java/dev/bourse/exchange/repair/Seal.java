@@ -152,7 +152,7 @@ final class Seal {
         } else if (found != null || stopped) {
             if (Files.exists(folder.nodeState())) {
                 new SetAside(folder).copy(folder.nodeState());
-                repaired.accept(folder.nodeState() + " was damaged, and has the term " + minTerm + " again");
+                repaired.accept(folder.nodeState() + " was damaged and has been restored to term " + minTerm);
             }
             if (stopped) {
                 Files.deleteIfExists(folder.nodeState());
@@ -218,7 +218,7 @@ final class Seal {
             NodeFolder.write(log, (long) index * BLOCK, known.bytes());
             log.force(true);
         }
-        repaired.accept(folder.recordingLog() + " was damaged, and has its entry " + index + " again");
+        repaired.accept(folder.recordingLog() + " was damaged, and its entry " + index + " has been restored");
     }
 
     private void remember(List<RecordingLogEntry> all) throws IOException {

@@ -27,12 +27,12 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code replay JOURNAL}: replays a journal up to a command, and prints the state of the exchange. */
-@Command(name = "replay", description = "Replays a journal or a day of it, and prints the state of the exchange.")
+@Command(name = "replay", description = "Replays a journal, or one day of it, and prints the exchange's state.")
 public final class ReplayTool implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "JOURNAL", description = "An archive of the journal, or the directory of a node.")
+    @Parameters(paramLabel = "JOURNAL", description = "A journal archive or a node directory.")
     private Path journal = Path.of("");
 
     @Option(
@@ -50,13 +50,13 @@ public final class ReplayTool implements Callable<Integer> {
     @Option(
             names = "--book",
             paramLabel = "SYMBOL",
-            description = "Print the book of this instrument. Can be repeated.")
+            description = "Print this instrument's order book. Can be repeated.")
     private String[] books = {};
 
     @Option(names = "--accounts", description = "Print all accounts with their balances.")
     private boolean accounts;
 
-    @Option(names = "--order", paramLabel = "ID", description = "Print all outputs of this order.")
+    @Option(names = "--order", paramLabel = "ID", description = "Print all outputs for this order.")
     private long order;
 
     @Option(names = "--outputs", description = "Print all outputs.")

@@ -122,7 +122,7 @@ final class Archiver {
                         < DAY_MICROS;
         if (recent && !counts.archiveHasGap) {
             LOG.error(
-                    "the archive {} lacks the journal before position {}, which node {} does not have",
+                    "archive {} is missing the journal before position {}, and node {} does not have it either",
                     options.journal().archive(),
                     stretches.getLast().journal().getFirst().first(),
                     options.node());
@@ -139,7 +139,7 @@ final class Archiver {
         counts.archiveWaits = true;
         SequencerCounts.add(counts.archiveFailures);
         LOG.error(
-                "node {} cannot archive its journal to {}, and keeps it until then: {}",
+                "node {} cannot archive its journal to {} and will retain it until archiving succeeds: {}",
                 options.node(),
                 options.journal().archive(),
                 FileFailures.message(failure));

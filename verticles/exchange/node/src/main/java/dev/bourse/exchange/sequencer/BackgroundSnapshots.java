@@ -131,7 +131,7 @@ final class BackgroundSnapshots implements AutoCloseable {
     private void onFailure(SnapshotPoint point, Throwable failure) {
         if (!thread.isShutdown()) {
             LOG.error(
-                    "node {} cannot complete the snapshot at command {}, so its next snapshot pauses trading",
+                    "node {} cannot complete the snapshot at command {}, so its next snapshot will pause trading",
                     options.node(),
                     point.command(),
                     failure);

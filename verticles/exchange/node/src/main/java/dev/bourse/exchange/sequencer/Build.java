@@ -28,9 +28,9 @@ final class Build {
                 }
             }
         } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read the classes of the core", unreadable);
+            throw new UncheckedIOException("cannot read the core's classes", unreadable);
         } catch (URISyntaxException invalid) {
-            throw new IllegalStateException("cannot find the classes of the core", invalid);
+            throw new IllegalStateException("cannot find the core's classes", invalid);
         }
         return checksum.getValue();
     }

@@ -61,7 +61,7 @@ public record ClockOptions(Duration maxDowntime, int slewPercent, Optional<Insta
         } catch (DateTimeParseException invalid) {
             settings.fault(
                     CONFIRM,
-                    "must be the present time, as in 2026-12-28T09:30Z, or " + ALWAYS + ", but is '" + text + "'");
+                    "must be the current time, such as 2026-12-28T09:30Z, or " + ALWAYS + ", but is '" + text + "'");
             return Optional.empty();
         }
     }

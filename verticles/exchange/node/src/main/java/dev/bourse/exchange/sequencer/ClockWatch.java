@@ -80,10 +80,10 @@ final class ClockWatch {
                 .orElse(options.maxDowntime().toNanos());
         if (wall - note.nanos() > allowed) {
             throw new StartFailure("the clock shows " + instant(wall) + ", which is " + text(wall - note.nanos())
-                    + " after the last time of this exchange, but "
+                    + " after the exchange's last recorded time, but "
                     + passed.map(nanos -> "only " + text(nanos) + " have passed on this machine")
                             .orElse("exchange.max-downtime is " + text(allowed))
-                    + ". Set the clock. If it is right, start with --" + confirmation(wall));
+                    + ". Correct the clock. If it is already correct, start with --" + confirmation(wall));
         }
     }
 
@@ -128,12 +128,11 @@ final class ClockWatch {
         state = next;
         String difference = text(Math.abs(skew)) + (skew > 0 ? " ahead of" : " behind");
         switch (next) {
-            case AGREES -> LOG.info("the clock agrees with the exchange's time again");
+            case AGREES -> LOG.info("the clock is back in sync with the exchange's time");
             case DIFFERS -> LOG.warn("the clock is {} the exchange's time", difference);
             case REFUSED ->
                 LOG.error(
-                        "the clock is {} the exchange's time, which goes on without it. Set the clock. If it is"
-                                + " right, confirm it with {}",
+                        "the clock is {} the exchange's time and is being ignored. Correct the clock." + " If it is already correct, confirm it with {}",
                         difference,
                         confirmation(clock.nanos()));
         }
@@ -157,7 +156,7 @@ final class ClockWatch {
         } catch (NoSuchFileException first) {
             return Optional.empty();
         } catch (IOException unreadable) {
-            LOG.warn("this start does not check the clock: {}", unreadable.getMessage());
+            LOG.warn("skipping the startup clock check: {}", unreadable.getMessage());
             return Optional.empty();
         }
     }

@@ -78,7 +78,7 @@ final class CpuPin {
                 allow(usual);
             }
         } catch (IOException refused) {
-            LOG.warn("thread {} stays on processor {}", Thread.currentThread().getName(), cpu, refused);
+            LOG.warn("pinned thread {} to CPU {}", Thread.currentThread().getName(), cpu, refused);
         }
     }
 
@@ -106,7 +106,7 @@ final class CpuPin {
     }
 
     private static String refusal(int cpu, IOException cause) {
-        return "exchange.matching-cpu must be a processor that is online and that this process may use, but is " + cpu
+        return "exchange.matching-cpu must be an online CPU that this process may use, but is " + cpu
                 + " (" + cause.getMessage() + ")";
     }
 }

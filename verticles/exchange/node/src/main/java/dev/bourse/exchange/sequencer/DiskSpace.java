@@ -27,10 +27,10 @@ final class DiskSpace {
         try {
             if (free(options) < options.journal().minimumFreeBytes() && SetAside.discard(options.directory())) {
                 LOG.warn(
-                        "node {} has deleted what its repairs had set aside, because its disk is full", options.node());
+                        "node {} deleted the files set aside by earlier repairs, because its disk is full", options.node());
             }
         } catch (IOException undeletable) {
-            LOG.debug("node {} cannot delete what its repairs have set aside", options.node(), undeletable);
+            LOG.debug("node {} cannot delete the files set aside by earlier repairs", options.node(), undeletable);
         }
         return shortage(options.directory(), free(options), options.journal().minimumFreeBytes());
     }
@@ -52,8 +52,8 @@ final class DiskSpace {
     static Optional<String> shortage(Path directory, long free, long minimum) {
         return free >= minimum
                 ? Optional.empty()
-                : Optional.of("the disk of " + directory + " is full: " + (free >> 20)
-                        + " MB are free, a node needs "
+                : Optional.of("the disk holding " + directory + " is full: " + (free >> 20)
+                        + " MB are free, but a node needs "
                         + (minimum >> 20) + " MB for its journal. Free some space, or choose another disk with"
                         + " --exchange.directory");
     }

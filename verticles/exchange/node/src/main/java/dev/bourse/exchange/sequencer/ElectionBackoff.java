@@ -44,7 +44,7 @@ final class ElectionBackoff {
             context.electionTimeoutNs(Math.max(configuredNanos, Math.min(2 * nanos, MAX_NANOS)));
             if (wasCandidate) {
                 LOG.info(
-                        "node {} got no majority of votes within {} ms",
+                        "node {} did not win a majority of votes within {} ms",
                         context.clusterMemberId(),
                         TimeUnit.NANOSECONDS.toMillis(nanos));
             }

@@ -47,7 +47,7 @@ final class JournalFlusher implements Runnable {
         } catch (ClosedByInterruptException closing) {
             Thread.currentThread().interrupt();
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot write the journal in " + folder + " to the disk", failed);
+            throw new UncheckedIOException("cannot flush the journal in " + folder + " to disk", failed);
         }
     }
 

@@ -95,11 +95,11 @@ final class JournalService implements AutoCloseable {
         while (!closed) {
             try (Aeron aeron = Aeron.connect(AeronContexts.client(
                     options.driverDirectory().toString(),
-                    error -> LOG.warn("error in the service for readers: {}", error.toString())))) {
+                    error -> LOG.warn("journal service error: {}", error.toString())))) {
                 listen(aeron);
             } catch (AeronException failed) {
                 LOG.atLevel(closed ? Level.DEBUG : Level.WARN)
-                        .log("the service for readers starts again: {}", failed.toString());
+                        .log("restarting the journal service: {}", failed.toString());
                 AFTER_FAILURE.idle();
             }
         }
@@ -134,7 +134,7 @@ final class JournalService implements AutoCloseable {
         try {
             threads.execute(() -> answer(aeron, query));
         } catch (RejectedExecutionException full) {
-            LOG.warn("a reader gets no answer, because {} are being sent", MAX_ANSWERS);
+            LOG.warn("dropping a reader's request, because {} responses are already in progress", MAX_ANSWERS);
         }
     }
 
@@ -147,18 +147,18 @@ final class JournalService implements AutoCloseable {
             Answer answer = new Answer(publication);
             Optional<Timelines> known = timelines.get();
             if (known.isEmpty()) {
-                answer.end(Part.BUSY, "it has no leader, or is still applying its journal");
+                answer.end(Part.BUSY, "it has no leader, or is still replaying its journal");
             } else if (query.kind() == JournalQuery.Kind.TIMELINES) {
                 answer.end(Part.END, known.get().text());
             } else if (reading.tryAcquire()) {
                 read(query, answer);
             } else {
-                answer.end(Part.BUSY, "it serves " + MAX_READING + " other readers from its archive");
+                answer.end(Part.BUSY, "it is already serving " + MAX_READING + " other readers from its archive");
             }
         } catch (ReaderGone gone) {
-            LOG.debug("a reader has left before the end of its answer", gone);
+            LOG.debug("a reader disconnected before the response was complete", gone);
         } catch (RuntimeException failed) {
-            LOG.atLevel(closed ? Level.DEBUG : Level.WARN).log("cannot answer {} of a reader", query, failed);
+            LOG.atLevel(closed ? Level.DEBUG : Level.WARN).log("cannot respond to reader query {}", query, failed);
         }
     }
 

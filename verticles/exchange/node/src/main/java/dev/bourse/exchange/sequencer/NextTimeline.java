@@ -29,7 +29,7 @@ public final class NextTimeline {
      */
     public static void mark(Path directory, int number) throws IOException {
         if (number < 2 || number > Timeline.MAX_NUMBER) {
-            throw new IOException("the timeline is " + number + ", it must be 2 to " + Timeline.MAX_NUMBER);
+            throw new IOException("the timeline is " + number + ", but must be from 2 to " + Timeline.MAX_NUMBER);
         }
         String text = CheckedText.of(FILE, List.of("number " + number));
         Path part = Files.writeString(directory.resolve(FILE + ".part"), text);

@@ -60,7 +60,7 @@ final class NodeErrors implements ErrorHandler {
             return;
         }
         if (String.valueOf(error.getMessage()).contains(READER_LEFT)) {
-            LOG.debug("node {}: a client of the archive has left", options.node(), error);
+            LOG.debug("node {}: an archive client disconnected", options.node(), error);
             return;
         }
         count.incrementAndGet();
@@ -80,12 +80,12 @@ final class NodeErrors implements ErrorHandler {
     }
 
     private void log(Throwable error, long skipped) {
-        String more = skipped == 0 ? "" : " (and " + skipped + " like it since the last one in this log)";
+        String more = skipped == 0 ? "" : " (" + skipped + " similar messages suppressed)";
         if (error instanceof AeronException warning && warning.category() == AeronException.Category.WARN) {
             LOG.warn("node {}: {}{}", options.node(), error.getMessage(), more);
         } else if (String.valueOf(error.getMessage()).contains(CATCH_UP_AGAIN)) {
             LOG.warn(
-                    "node {}: a follower asks for the journal again before its last replay has ended{}",
+                    "node {}: a follower requested the journal again before its previous replay finished{}",
                     options.node(),
                     more);
         } else {
@@ -105,11 +105,11 @@ final class NodeErrors implements ErrorHandler {
         while (error != null && error.getCause() != null) {
             error = error.getCause();
         }
-        String thread = "its thread " + Thread.currentThread().getName() + " has ended";
+        String thread = "its thread " + Thread.currentThread().getName() + " has exited";
         String cause = String.valueOf(error).lines().findFirst().orElse("");
         // The consensus module can be the first to end after a failure of the service, which knows the reason.
         if (!cause.contains("failed to start clustered service")) {
-            end.accept(error == null ? thread : thread + " (" + cause + "). Start the node again");
+            end.accept(error == null ? thread : thread + " (" + cause + "). Restart the node");
         }
     }
 
@@ -144,26 +144,24 @@ final class NodeErrors implements ErrorHandler {
             if (text.contains("no space left")
                     || text.contains("insufficient usable storage")
                     || text.contains("low storage")) {
-                return "the disk of " + options.directory() + " is full (" + each.getMessage()
-                        + "). Free some space and start the node again";
+                return "the disk holding " + options.directory() + " is full (" + each.getMessage()
+                        + "). Free some space and restart the node";
             }
             boolean isSnapshot = each instanceof SnapshotException;
             if (text.contains("incompatible version")) {
-                return "the journal in " + options.archiveDirectory() + " is that of a development build from before"
-                        + " release 0.2.0. Start that build, or choose another --exchange.directory";
+                return "the journal in " + options.archiveDirectory() + " was written by a development build from before release 0.2.0." + " Start that build, or choose another --exchange.directory";
             }
             if (each instanceof OutOfMemoryError) {
                 return "a heap of " + (Heap.maxBytes() >> 20)
                         + " MB is too small for this exchange, start the node with a larger BOURSE_HEAP";
             }
             if (isSnapshot) {
-                return "the newest snapshot in " + options.archiveDirectory() + " is invalid (" + each.getMessage()
-                        + "). Move the directory away, and the node fetches a copy from the others. Restore the"
-                        + " directory from a backup if there are none";
+                return "the latest snapshot in " + options.archiveDirectory() + " is invalid (" + each.getMessage()
+                        + "). Move the directory aside so that the node fetches a copy from its peers." + " If this is the only node, restore the directory from a backup";
             }
             if (text.contains("address already in use")) {
-                return "a port of node " + options.node() + " is taken (" + each.getMessage()
-                        + "). End the process on this port, or choose another --exchange.port";
+                return "a port for node " + options.node() + " is already in use (" + each.getMessage()
+                        + "). Stop the process that is using it, or choose another --exchange.port";
             }
             if (each instanceof RecordedOutputs.NodeFailure) {
                 return each.getMessage();

@@ -34,7 +34,7 @@ final class NodeLock {
             return lock;
         } catch (FolderLock.InUse used) {
             throw new StartFailure(
-                    used.getMessage() + ". End that node, or choose another --node or --exchange.directory", used);
+                    used.getMessage() + ". Stop that node, or choose another --node or --exchange.directory", used);
         } catch (IOException | UncheckedIOException unwritable) {
             throw new StartFailure(
                     "cannot write to " + directory + ": " + unwritable + ". Make it writable for this user, or choose"

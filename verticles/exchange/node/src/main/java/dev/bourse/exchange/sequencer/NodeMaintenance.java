@@ -98,7 +98,7 @@ final class NodeMaintenance implements AutoCloseable {
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(5, TimeUnit.SECONDS)) {
-                errors.onError(new IllegalStateException("the maintenance threads did not end within 5 s"));
+                errors.onError(new IllegalStateException("the maintenance threads did not exit within 5 s"));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -120,7 +120,7 @@ final class RecordedOutputs implements OutputSink {
         long deadline = RunningTime.PROCESS.nanoTime() + TIMEOUT_NANOS;
         while (result < 0) {
             if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
-                throw new NodeFailure("the recording of outputs has ended (" + Publication.errorString(result) + ")");
+                throw new NodeFailure("the output recording has stopped (" + Publication.errorString(result) + ")");
             }
             if (RunningTime.PROCESS.nanoTime() - deadline > 0) {
                 throw new NodeFailure("no outputs could be recorded for " + TIMEOUT_NANOS / 1_000_000_000L + " s");
@@ -134,7 +134,7 @@ final class RecordedOutputs implements OutputSink {
         long deadline = RunningTime.PROCESS.nanoTime() + TIMEOUT_NANOS;
         while (!publication.isConnected()) {
             if (RunningTime.PROCESS.nanoTime() - deadline > 0) {
-                throw new NodeFailure("the archive did not start to record outputs");
+                throw new NodeFailure("the archive did not start recording outputs");
             }
             cluster.idleStrategy().idle();
         }

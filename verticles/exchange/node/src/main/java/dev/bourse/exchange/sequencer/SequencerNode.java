@@ -208,7 +208,7 @@ public final class SequencerNode implements AutoCloseable {
     /** Returns why the node neither leads nor follows a leader, or nothing if it does. */
     public Optional<String> blockedBy() {
         String reason = end.get();
-        return reason == null ? nodeRepair.blockedBy() : Optional.of("has ended: " + reason);
+        return reason == null ? nodeRepair.blockedBy() : Optional.of("has stopped: " + reason);
     }
 
     /** Returns whether the node stays out of the cluster, because it waits for the others or fetches from them. */
@@ -448,7 +448,7 @@ public final class SequencerNode implements AutoCloseable {
     private void end(String why) {
         if (!closing && end.compareAndSet(null, errors.reasonFor(why))) {
             String reason = end.get();
-            LOG.error("node {} is ending: {}", options.node(), reason);
+            LOG.error("node {} is shutting down: {}", options.node(), reason);
             Thread ender = new Thread(
                     () -> {
                         pin.release();

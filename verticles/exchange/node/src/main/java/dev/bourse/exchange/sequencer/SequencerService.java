@@ -152,7 +152,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         outputs = new HeldOutputs(opening.open(started, exchange.outputNumber() + 1), exchange.outputNumber());
         updateCounts();
         LOG.info(
-                "node {} starts at command {} and output {}, outputs up to {} are recorded",
+                "node {} is starting at command {} and output {}, outputs up to {} are recorded",
                 node,
                 exchange.commandNumber(),
                 exchange.outputNumber(),
@@ -297,10 +297,8 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         trust();
         if (role == Cluster.Role.LEADER && exchange.outputNumber() < outputs.recordedBefore()) {
             throw new RecordedOutputs.NodeFailure("outputs up to " + outputs.recordedBefore()
-                    + " were given away before, but the journal ends at output " + exchange.outputNumber()
-                    + ". The disk has lost the end of the journal, for example in a power failure with sync"
-                    + " level 0. Move the directory away, and the node fetches a copy from the others. Restore"
-                    + " the only node from a backup");
+                    + " were already published, but the journal ends at output " + exchange.outputNumber()
+                    + ". The end of the journal was lost, for example in a power failure with sync level 0." + " Move the directory aside so that the node fetches a copy from its peers." + " If this is the only node, restore it from a backup");
         }
     }
 
@@ -354,7 +352,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     @Override
     public boolean waivesChecksum(long number) {
         if (number <= unverifiedUntil) {
-            LOG.warn("output {} differs from its checksum, and exchange.unverified-until lets it pass", number);
+            LOG.warn("output {} does not match its checksum, continuing because of exchange.unverified-until", number);
         }
         return number <= unverifiedUntil;
     }
@@ -366,7 +364,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     private void requireVerified() {
         if (Boolean.FALSE.equals(sameBuild) && outputs.isHolding() && postponedSnapshots++ < MAX_POSTPONED_SNAPSHOTS) {
             throw new AeronEvent(
-                    "no snapshot is taken, because the leader runs another build", AeronException.Category.WARN);
+                    "skipping the snapshot, because the leader is running a different build", AeronException.Category.WARN);
         }
         postponedSnapshots = 0;
     }
@@ -408,7 +406,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         Optional<String> violation = exchange.view().violation();
         counts.violated = violation.isPresent();
         if (violation.isPresent()) {
-            throw new IllegalStateException("no snapshot is taken, because an invariant is violated after command "
+            throw new IllegalStateException("skipping the snapshot, because an invariant is violated after command "
                     + exchange.commandNumber() + ": " + violation.get());
         }
     }
@@ -426,7 +424,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
                 return true;
             }
         }
-        LOG.warn("closing session {}, its client does not read answers", to.id());
+        LOG.warn("closing session {}, because its client is not reading responses", to.id());
         return false;
     }
 
@@ -449,8 +447,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
             long atPeak = capacities.neededHeap() + capacities.heapForIds();
             if (atPeak > heap) {
                 LOG.warn(
-                        "node {} has a heap of {} MB, and needs {} MB if the exchange is full and gets {} client"
-                                + " order ids a second",
+                        "node {} has a heap of {} MB, but needs {} MB at full" + " capacity with {} client order IDs per second",
                         node,
                         heap >> 20,
                         atPeak >> 20,
@@ -464,14 +461,14 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         if (!isServing.getAsBoolean()) {
             throw new RecordedOutputs.NodeFailure(why);
         }
-        LOG.error("node {} continues, but cannot be restarted: {}", node, why);
+        LOG.error("node {} is still running, but cannot be restarted: {}", node, why);
     }
 
     private void updateCounts() {
         if (counts.version != exchange.view().version() && exchange.commandNumber() > 0) {
             counts.version = exchange.view().version();
             VersionFile.raise(directory, counts.version);
-            LOG.info("version {} is in force at command {}", counts.version, exchange.commandNumber());
+            LOG.info("version {} is active at command {}", counts.version, exchange.commandNumber());
         }
         if (counts.simulated != exchange.view().simulated()) {
             counts.simulated = exchange.view().simulated();

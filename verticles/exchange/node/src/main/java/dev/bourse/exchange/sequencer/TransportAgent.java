@@ -61,7 +61,7 @@ final class TransportAgent extends SharedAgent {
     @Override
     protected int round() {
         if (archive.isClosed() || (driver != null && driver.isClosed())) {
-            throw new AgentTerminationException("the archive or the media driver has ended");
+            throw new AgentTerminationException("the archive or the media driver has stopped");
         }
         int work = (driver == null ? 0 : driver.invoke()) + (isArchiveThread.getAsBoolean() ? archive.invoke() : 0);
         long arrived = driverCommands.producerPosition() + receivedBytes.get();

@@ -103,7 +103,7 @@ class RecordedMessagesTest {
         TestFolder.flip(snapshot.getFirst().file(), DataHeaderFlyweight.TERM_ID_FIELD_OFFSET, 1);
 
         assertThatThrownBy(() -> RecordedMessages.check(snapshot))
-                .hasMessage(snapshot.getFirst().file() + " is damaged: its checksum is wrong");
+                .hasMessage(snapshot.getFirst().file() + " is damaged: checksum mismatch");
     }
 
     @Test

@@ -51,7 +51,7 @@ class NodeRepairTest {
         Node first = start(0);
         Node second = start(1);
         tick(SECOND);
-        assertThat(first.nodeRepair.blockedBy().orElseThrow()).contains("begins when all 3 nodes answer");
+        assertThat(first.nodeRepair.blockedBy().orElseThrow()).contains("starts only when all 3 nodes are reachable");
         assertThat(second.launches).isZero();
 
         start(2);
@@ -279,7 +279,7 @@ class NodeRepairTest {
         Node second = startRestored(1);
         tick(2 * SECOND);
 
-        assertThat(old.ends.getFirst()).contains("never restored", "restored to timeline 2", "move the directory away");
+        assertThat(old.ends.getFirst()).contains("never restored", "restored to timeline 2", "move the directory aside");
         assertThat(List.of(first, second)).allSatisfy(node -> {
             assertThat(node.ends).isEmpty();
             assertThat(node.launches).isOne();

@@ -158,7 +158,7 @@ class ArchivedJournalIT {
         });
         assertThat(ends).isEmpty();
         assertThatThrownBy(() -> JournalArchive.in(archive).add(ArchiveContents.read(options.directory())))
-                .hasMessageContaining("has gone on with timeline 2 after a restore");
+                .hasMessageContaining("continued on timeline 2 after a restore");
         mendsADamagedNode(ArchiveContents.read(options.directory()), first, fork, last);
         namesADamagedSnapshot(second);
     }

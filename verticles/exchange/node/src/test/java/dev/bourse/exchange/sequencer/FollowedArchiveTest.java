@@ -68,7 +68,7 @@ class FollowedArchiveTest {
         Files.delete(lost);
 
         assertThatThrownBy(() -> new FollowedArchive(directory, 0))
-                .hasMessageStartingWith(directory + " is neither an archive with a file index nor");
+                .hasMessageStartingWith(directory + " is neither an archive (it has no index file) nor");
         try (FollowedOutputs outputs = new FollowedArchive(archive, 0).open(1)) {
             assertThatThrownBy(() -> readAll(outputs)).hasMessageContaining(lost.toString());
         }

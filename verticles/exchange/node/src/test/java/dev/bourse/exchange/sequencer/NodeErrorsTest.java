@@ -25,7 +25,7 @@ class NodeErrorsTest {
         assertThat(message(new ClusterException("incompatible version: 11.0.0 log=10.0.0")))
                 .contains("from before release 0.2.0")
                 .doesNotContain("\n");
-        assertThat(message(new DivergenceException(3, 7, "the journal has another checksum of it")))
+        assertThat(message(new DivergenceException(3, 7, "its checksum does not match the journal")))
                 .contains("output 7 of command 3 differs")
                 .doesNotContain("damaged");
     }
@@ -33,7 +33,7 @@ class NodeErrorsTest {
     @Test
     @DisplayName("a damaged snapshot and a heap that is too small")
     void explainsDamageAndTooLittleMemory() {
-        assertThat(message(new SnapshotException("block 7 is damaged"))).contains("Restore the directory");
+        assertThat(message(new SnapshotException("block 7 is damaged"))).contains("restore the directory");
         assertThat(message(new OutOfMemoryError("Java heap space"))).contains("with a larger BOURSE_HEAP");
     }
 

@@ -38,7 +38,7 @@ public final class ActionDirectory {
     public CorporateAction get(long id) {
         CorporateAction action = all.get(id);
         if (action == null) {
-            throw Problem.of(ErrorCode.UNKNOWN_ACTION, "The corporate action " + id + " does not exist")
+            throw Problem.of(ErrorCode.UNKNOWN_ACTION, "Corporate action " + id + " does not exist")
                     .field("id");
         }
         return action;

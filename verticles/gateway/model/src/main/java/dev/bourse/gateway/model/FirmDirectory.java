@@ -47,7 +47,7 @@ public final class FirmDirectory {
     public Firm get(int id) {
         Firm firm = firms.get(id);
         if (firm == null) {
-            throw Problem.of(ErrorCode.UNKNOWN_FIRM, "The firm " + id + " does not exist")
+            throw Problem.of(ErrorCode.UNKNOWN_FIRM, "Firm " + id + " does not exist")
                     .field("firm");
         }
         return firm;

@@ -100,11 +100,11 @@ final class AccountCalls {
                 request.body().list("documents", MAX_DOCUMENTS, AccountCalls::document));
         User user = users.user(request.principal().user()).orElseThrow();
         if (user.membership().isPresent()) {
-            throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "A member of a firm uses the accounts of the firm");
+            throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "Firm members must use the firm's accounts");
         }
         long wait = user.registered() ? applications.take(user.name(), clock.monotonicNanos()) : 0;
         if (wait > 0) {
-            throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "A user can apply ten times, and then once an hour")
+            throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "Too many applications. After the first ten, the limit is one per hour")
                     .retryAfter(Math.ceilDiv(wait, 1_000_000_000));
         }
         return exchange.caughtUp().compose(caughtUp -> {
@@ -116,7 +116,7 @@ final class AccountCalls {
             Kyc kyc = existing.get().kyc();
             if (kyc == Kyc.VERIFIED || kyc == Kyc.SUSPENDED || existing.get().isClosed()) {
                 throw Problem.of(
-                        ErrorCode.ACCOUNT_EXISTS, "The user has an account already, which is " + Fields.wireName(kyc));
+                        ErrorCode.ACCOUNT_EXISTS, "The user already has an account, which is " + Fields.wireName(kyc));
             }
             return claim(user, existing.get().id(), application)
                     .compose(claimed -> pending(existing.get().id()));
@@ -179,7 +179,7 @@ final class AccountCalls {
                         .account(account)
                         .filter(known -> known.kyc() == Kyc.PENDING)
                         .isPresent()) {
-            throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "The user has an account already, which is verified");
+            throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "The user already has an account, which is verified");
         }
         return user.withClaim(account, clock.millis(), application.legalName(), application.documents());
     }
@@ -268,7 +268,7 @@ final class AccountCalls {
     private Future<Reply> setAccountLimits(Request request) {
         int account = managed(request, FirmRight.LIMIT);
         if (accounts.account(account).isFirm() && request.principal().role() != Role.OPERATOR) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can set the limits of a firm")
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can set a firm's limits")
                     .field("account");
         }
         Fields body = request.body().notEmpty();

@@ -89,13 +89,13 @@ final class AttachmentCalls {
      */
     private void checkFree(User user, Account account, String legalName) {
         if (user.role() != Role.TRADER || user.membership().isPresent() || InternalUsers.isInternal(user.name())) {
-            throw Problem.of(ErrorCode.CONFLICT, "Only a trader who is no member of a firm can own an account")
+            throw Problem.of(ErrorCode.CONFLICT, "Only a trader who is not a member of a firm can own an account")
                     .field("user");
         }
         gateway.users().ofAccount(account.id()).ifPresent(owner -> {
             if (!owner.name().equals(user.name())
                     || !owner.claim().orElseThrow().legalName().equals(legalName)) {
-                throw Problem.of(ErrorCode.CONFLICT, "The account " + account.id() + " belongs to " + owner.name())
+                throw Problem.of(ErrorCode.CONFLICT, "Account " + account.id() + " belongs to " + owner.name())
                         .field("account");
             }
         });
@@ -105,7 +105,7 @@ final class AttachmentCalls {
                 .ifPresent(own -> {
                     throw Problem.of(
                                     ErrorCode.ACCOUNT_EXISTS,
-                                    "%s has the account %d. Close it first, or attach another user"
+                                    "%s already owns account %d. Close it first, or attach another user"
                                             .formatted(user.name(), own.id()))
                             .field("user");
                 });
@@ -120,7 +120,7 @@ final class AttachmentCalls {
                     if (!claim.documents().isEmpty()) {
                         throw Problem.of(
                                         ErrorCode.CONFLICT,
-                                        "%s has handed in documents for the account %d, and keeps it"
+                                        "%s has submitted documents for account %d and cannot be detached from it"
                                                 .formatted(newest.name(), claim.account()))
                                 .field("user");
                     }

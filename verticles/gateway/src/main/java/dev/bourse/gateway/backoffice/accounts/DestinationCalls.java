@@ -120,7 +120,7 @@ final class DestinationCalls {
         if (type.equals("iban")) {
             address = address.replace(" ", "").toUpperCase(Locale.ROOT);
             if (!isIban(address)) {
-                throw body.invalid("address", "an IBAN with the right check digits");
+                throw body.invalid("address", "an IBAN with valid check digits");
             }
         }
         return new Destination(

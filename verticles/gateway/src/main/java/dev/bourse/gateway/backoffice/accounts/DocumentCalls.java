@@ -54,7 +54,7 @@ final class DocumentCalls {
                 .compose(file -> store.save(user.name(), sha256, file)
                         .compose(saved -> saved
                                 ? Future.succeededFuture()
-                                : Future.failedFuture(unknown("The documents of the account were replaced meanwhile")))
+                                : Future.failedFuture(unknown("The account's documents were replaced by another request")))
                         .map(saved -> Reply.ok(new Api.FileStored()
                                 .fileName(document.fileName())
                                 .bytes(file.length)
@@ -69,16 +69,16 @@ final class DocumentCalls {
         long share = maxUnverifiedBytes / PARTS;
         return store.bytes(users.registeredBeside(user), user.name(), document.sha256())
                 .compose(ofAddress -> ofAddress + document.bytes() > share
-                        ? noRoom(ErrorCode.TOO_MANY_REQUESTS, "The unverified users of an address", share)
+                        ? noRoom(ErrorCode.TOO_MANY_REQUESTS, "Unverified users from one IP address", share)
                         : store.bytes(users.registeredNames(), user.name(), document.sha256()))
                 .compose(ofAll -> ofAll + document.bytes() > maxUnverifiedBytes
-                        ? noRoom(ErrorCode.TOO_MANY_USERS, "All unverified users", maxUnverifiedBytes)
+                        ? noRoom(ErrorCode.TOO_MANY_USERS, "All unverified users combined", maxUnverifiedBytes)
                         : Future.succeededFuture());
     }
 
     private static Future<Long> noRoom(ErrorCode code, String who, long bytes) {
         return Future.failedFuture(
-                Problem.of(code, who + " can store " + bytes + " bytes (gateway.max-unverified-files). Try again later")
+                Problem.of(code, who + " can store at most " + bytes + " bytes (gateway.max-unverified-files). Try again later")
                         .field("content")
                         .retryAfter(3_600));
     }
@@ -98,7 +98,7 @@ final class DocumentCalls {
                         .fileName(document.fileName())
                         .content(Base64.getEncoder()
                                 .encodeToString(
-                                        file.orElseThrow(() -> unknown("The trader has not sent the file yet"))))));
+                                        file.orElseThrow(() -> unknown("The trader has not uploaded the file yet"))))));
     }
 
     private static KycDocument document(Optional<User> user, String sha256) {
@@ -106,7 +106,7 @@ final class DocumentCalls {
                 .flatMap(documents -> documents.stream())
                 .filter(document -> document.sha256().equals(sha256))
                 .findFirst()
-                .orElseThrow(() -> unknown("The account has no document with this digest. POST /v1/account adds one"));
+                .orElseThrow(() -> unknown("The account has no document with this digest. Add one with POST /v1/account"));
     }
 
     private static Problem unknown(String detail) {
@@ -129,7 +129,7 @@ final class DocumentCalls {
         if (file.length != bytes) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "content has " + file.length + " bytes, but the application says " + bytes)
+                            "content has " + file.length + " bytes, but the application declares " + bytes)
                     .field("content");
         }
         return file;

@@ -52,7 +52,7 @@ final class MarginCalls {
         Fields body = request.body();
         Asset asset = NewInstrument.asset(body, "asset", exchange.model());
         if (!exchange.model().isQuoteAsset(asset.id())) {
-            throw body.invalid("asset", "an asset in which an instrument has its prices");
+            throw body.invalid("asset", "the quote asset of an instrument");
         }
         long units = asset.step().count("creditLimit", body.value("creditLimit"));
         return exchange.change(

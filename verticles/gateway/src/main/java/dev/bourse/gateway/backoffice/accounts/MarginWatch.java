@@ -55,13 +55,13 @@ final class MarginWatch {
             String name = Fields.wireName(state);
             telemetry.gauge(
                     "gateway.margin.accounts",
-                    "margin accounts in a state",
+                    "Margin accounts by state",
                     () -> figures.accounts().getOrDefault(state, 0),
                     "state",
                     name);
             reports.put(
                     state,
-                    telemetry.counter("gateway.margin.reports", "reports of a new state or deficit", "state", name));
+                    telemetry.counter("gateway.margin.reports", "Reported changes in margin state or deficit", "state", name));
         }
         exchange.onOutputs((number, buffer, offset, length) -> report(buffer, offset));
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> measure());
@@ -76,7 +76,7 @@ final class MarginWatch {
             Objects.requireNonNull(reports.get(event.state())).increment();
             LOG.atLevel(event.state() == MarginState.NORMAL ? Level.INFO : Level.WARN)
                     .log(
-                            "account {} has the margin state {}: its equity is {} {}, and it needs {}",
+                            "account {} is in margin state {}: equity {} {}, required {}",
                             event.accountId(),
                             Fields.wireName(event.state()),
                             currency.text(event.equity()),
@@ -108,13 +108,13 @@ final class MarginWatch {
         if (measured.add(symbol)) {
             telemetry.gauge(
                     "gateway.margin.deficit",
-                    "what accounts owe beyond all that they have, in their currency. Only after a first loss",
+                    "Negative equity of margin accounts, in their currency. Reported only after the first loss",
                     () -> figures.deficits().getOrDefault(symbol, 0.0),
                     "asset",
                     symbol);
             telemetry.gauge(
                     "gateway.margin.missing",
-                    "what the exchange has lent beyond its own balance. Only after a first loss",
+                    "Amount that the exchange has lent beyond its own balance. Reported only after the first loss",
                     () -> figures.missing().getOrDefault(symbol, 0.0),
                     "asset",
                     symbol);

@@ -106,8 +106,8 @@ final class Payees {
 
     private static Problem missing(int count) {
         String help = count == 0
-                ? "POST /v1/destinations adds one"
-                : "GET /v1/destinations lists the " + count + " of the account";
+                ? "Add one with POST /v1/destinations"
+                : "The account has " + count + ", which GET /v1/destinations lists";
         return Problem.of(ErrorCode.MISSING_FIELD, "destination is missing. " + help)
                 .field("destination");
     }
@@ -133,7 +133,7 @@ final class Payees {
     static String line(Fields fields, String name, int max) {
         String text = fields.text(name, max).strip();
         if (text.isEmpty() || NOT_SHOWN.matcher(text).find()) {
-            throw fields.invalid(name, "a visible text of one line");
+            throw fields.invalid(name, "a single line of visible text");
         }
         return text;
     }

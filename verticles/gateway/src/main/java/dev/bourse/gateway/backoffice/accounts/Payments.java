@@ -130,7 +130,7 @@ final class Payments implements OpenRequests {
         return payees.describe(List.of(transfer)).map(described -> {
             JsonObject data = described.getFirst().json();
             if (transfer.terms().type() == TransferType.WITHDRAWAL && !data.containsKey("destination")) {
-                throw new IllegalStateException("the destination of the transfer " + transfer.id() + " cannot be read");
+                throw new IllegalStateException("the destination of transfer " + transfer.id() + " cannot be read");
             }
             // Each attempt has the same content.
             List.of("status", "updateTime", "reason").forEach(data::remove);

@@ -148,7 +148,7 @@ final class TransferCalls {
     private Problem exceeded(Fields body, Asset asset, long left) {
         return Problem.of(
                         ErrorCode.EXCEEDS_TRANSFER,
-                        "amount must be at most " + asset.text(left) + ", which is left of the transfer, but is "
+                        "amount must be at most " + asset.text(left) + ", the remainder of the transfer, but is "
                                 + asset.text(amount(body, asset)))
                 .field("amount");
     }
@@ -163,13 +163,12 @@ final class TransferCalls {
             case INSUFFICIENT_MARGIN ->
                 Problem.of(
                                 ErrorCode.INSUFFICIENT_MARGIN,
-                                "amount must leave the account its initial margin, at the worst of the last and the"
-                                        + " mark prices. See buyingPower of the account")
+                                "amount must leave enough equity to cover the initial margin, at the" + " worse of the last and mark prices. See the account's buyingPower")
                         .field("amount");
             case WITHDRAWALS_FROZEN ->
                 Problem.of(
                         ErrorCode.WITHDRAWALS_FROZEN,
-                        "The withdrawals of " + frozen(accounts.account(account))
+                        "Withdrawals for " + frozen(accounts.account(account))
                                 + " are frozen until an operator releases them");
             default -> Rejections.problem(reason);
         };
@@ -204,7 +203,7 @@ final class TransferCalls {
                         .find(account, reference)
                         .orElseThrow(() -> Problem.of(
                                         ErrorCode.TRANSFER_REPEATED,
-                                        "The same transfer was made before, and is no longer stored here")
+                                        "This transfer was already made, but is no longer stored here")
                                 .field("reference"));
                 Api.Transferred done = new Api.Transferred(
                                 Documents.transfer(transfer).json())
@@ -268,7 +267,7 @@ final class TransferCalls {
     private Future<Reply> change(Transfer transfer, Fields body) {
         TransferState next = body.choice("status", DECISIONS);
         if (next == TransferState.SENT && hasBank) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "A bank is connected, and only it can set the status sent")
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only the connected bank can set the status to sent")
                     .field("status");
         }
         return reply(

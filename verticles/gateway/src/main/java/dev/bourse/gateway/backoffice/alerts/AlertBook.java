@@ -77,7 +77,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
         if (alert.condition() instanceof Alert.OnScan && scans >= limits.scans()) {
             throw Problem.of(
                     ErrorCode.TOO_MANY_ALERTS,
-                    "You have " + scans + " alerts on scans, and the limit is " + limits.scans()
+                    "You have " + scans + " scan alerts, and the limit is " + limits.scans()
                             + ". Remove one first");
         }
         Optional<Alert> before =
@@ -182,7 +182,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
         if (!minute.hasRoom(now, limits)) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_REQUESTS,
-                            "Your webhook gets " + limits.requestsPerMinute() + " requests in a minute at most")
+                            "Your webhook is limited to " + limits.requestsPerMinute() + " requests per minute")
                     .retryAfter(Math.ceilDiv(minute.startMillis() + MINUTE_MILLIS - now, 1_000));
         }
         return counted(now);

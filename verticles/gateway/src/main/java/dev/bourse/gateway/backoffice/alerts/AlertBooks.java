@@ -112,7 +112,7 @@ final class AlertBooks {
                         remember(stored.user(), stored.version(), json.read(stored.content()));
                     }
                 } catch (RuntimeException damaged) {
-                    LOG.error("the alerts of {} in the database are not valid and do not fire", stored.user(), damaged);
+                    LOG.error("the stored alerts for {} are invalid and will not fire", stored.user(), damaged);
                 }
             }
             return changed.size() < PAGE ? Future.succeededFuture() : follow();
@@ -143,7 +143,7 @@ final class AlertBooks {
                         return conflicts > 0
                                 ? attempt(user, rule, conflicts - 1)
                                 : Future.failedFuture(
-                                        Problem.of(ErrorCode.UNAVAILABLE, "Your alerts are being changed elsewhere")
+                                        Problem.of(ErrorCode.UNAVAILABLE, "Your alerts are being changed by another request")
                                                 .retryAfter(1));
                     });
         });

@@ -29,7 +29,7 @@ final class AlertCalls {
     private static final int MAX_URL = 1_000;
     private static final int SECRET_BYTES = 32;
     private static final int REMEMBERED = 10_000;
-    private static final String NO_ANALYSIS = "Alerts need the analysis, which does not answer";
+    private static final String NO_ANALYSIS = "Alerts require the signal pipeline, which is not responding";
 
     /** The fields of each type of alert. */
     private static final Map<String, List<String>> FIELDS = Map.of(
@@ -243,7 +243,7 @@ final class AlertCalls {
                 .recover(failure -> Future.failedFuture(
                         failure instanceof Problem
                                 ? failure
-                                : Problem.of(ErrorCode.UNAVAILABLE, "The host of the URL was not found in time")
+                                : Problem.of(ErrorCode.UNAVAILABLE, "The DNS lookup for the URL's host timed out")
                                         .retryAfter(1)))
                 .compose(address -> books.change(user, book -> book.withWebhook(url, secret)))
                 .map(change ->

@@ -64,9 +64,9 @@ final class AlertWatch {
         unchecked = gateway.telemetry()
                 .counter(
                         "alerts.unchecked",
-                        "checks of alerts that the analysis has not answered, and that are repeated");
+                        "Alert checks retried because the signal pipeline did not respond");
         gateway.telemetry()
-                .gauge("alerts.waiting", "alerts of all users that wait", () -> ofVerified.count + ofUnverified.count);
+                .gauge("alerts.waiting", "Pending alerts across all users", () -> ofVerified.count + ofUnverified.count);
     }
 
     /** Checks the alerts of the verified users, or those of the others. A round of each kind can be under way. */
@@ -101,7 +101,7 @@ final class AlertWatch {
                     failures = answer.failed() ? failures + 1 : 0;
                     if (failures == 2) {
                         LOG.warn(
-                                "alerts wait, because the analysis does not answer: {}",
+                                "alerts are delayed, because the signal pipeline is not responding: {}",
                                 answer.cause().getMessage());
                     }
                 })

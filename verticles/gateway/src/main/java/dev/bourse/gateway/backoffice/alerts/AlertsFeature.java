@@ -69,7 +69,7 @@ public final class AlertsFeature implements Feature {
                                 .onComplete(ended -> {
                                     // Outages of the database are already logged by Tables.
                                     if (ended.failed() && !(ended.cause() instanceof Problem)) {
-                                        LOG.warn("alerts cannot be followed, retrying", ended.cause());
+                                        LOG.warn("cannot load alert changes, retrying", ended.cause());
                                     }
                                     repeat(pauseMillis, work);
                                 }));

@@ -38,7 +38,7 @@ final class Deliveries {
     }
 
     private Counter requests(String outcome) {
-        return gateway.telemetry().counter("alerts.webhooks", "requests to the webhooks of users", "outcome", outcome);
+        return gateway.telemetry().counter("alerts.webhooks", "Requests to user webhooks", "outcome", outcome);
     }
 
     /** Starts the attempts that are due. The users who have waited longest come first. */

@@ -66,16 +66,16 @@ public record WebhookTargets(List<Network> allowed, List<Network> blocked) {
         try {
             url = new URI(text);
         } catch (URISyntaxException invalid) {
-            throw refusal("is no address such as https://example.com/hook");
+            throw refusal("is invalid. Use the form https://example.com/hook");
         }
         if (!isSecure(url) && !"http".equals(url.getScheme())) {
             throw refusal("must begin with https://");
         }
         if (url.getRawUserInfo() != null) {
-            throw refusal("must not contain a user or a password");
+            throw refusal("must not contain a username or password");
         }
         if (url.getHost() == null || !HOST.matcher(url.getHost()).matches() || port(url) < 1 || port(url) > MAX_PORT) {
-            throw refusal("has no valid host and port");
+            throw refusal("must have a valid host and port");
         }
         return url;
     }
@@ -98,7 +98,7 @@ public record WebhookTargets(List<Network> allowed, List<Network> blocked) {
             throw refusal("must use port 443");
         }
         if (addresses.isEmpty() || !addresses.stream().allMatch(address -> isPublic(address, own))) {
-            throw refusal("does not lead to a public address");
+            throw refusal("does not resolve to a public address");
         }
         return addresses.getFirst();
     }

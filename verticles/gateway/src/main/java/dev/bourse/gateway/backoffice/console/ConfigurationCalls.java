@@ -45,13 +45,13 @@ final class ConfigurationCalls {
 
     private ConfigurationService service() {
         return configuration.orElseThrow(
-                () -> Problem.of(ErrorCode.NOT_CONFIGURED, "The gateway has no Redis. Set redis.url"));
+                () -> Problem.of(ErrorCode.NOT_CONFIGURED, "Redis is not configured for this gateway. Set redis.url"));
     }
 
     private static Future<Reply> answered(Future<Reply> answer) {
         return answer.recover(failure -> Future.failedFuture(
                 failure instanceof RedisUnavailableException
-                        ? Problem.of(ErrorCode.UNAVAILABLE, "Redis does not respond. Nothing was changed")
+                        ? Problem.of(ErrorCode.UNAVAILABLE, "Redis is not responding. Nothing was changed")
                         : failure));
     }
 
@@ -103,10 +103,10 @@ final class ConfigurationCalls {
                     ? Optional.of(String.valueOf(each.value("value")).strip())
                     : Optional.empty();
             if (value.filter(text -> text.length() > MAX_VALUE_LENGTH).isPresent()) {
-                throw each.invalid("value", "a text of up to " + MAX_VALUE_LENGTH + " characters");
+                throw each.invalid("value", "a string of up to " + MAX_VALUE_LENGTH + " characters");
             }
             if (changes.put(key, value) != null) {
-                throw Problem.of(ErrorCode.INVALID_FIELD, key + " is given twice. Give it once")
+                throw Problem.of(ErrorCode.INVALID_FIELD, key + " is specified more than once")
                         .field("values");
             }
         }

@@ -87,7 +87,7 @@ final class KillDrills {
                                 .compose(deleted -> Future.failedFuture(Problem.of(
                                         ErrorCode.CONFLICT,
                                         drill.victim().name()
-                                                + " has not confirmed the kill. Check whether it still runs")));
+                                                + " has not confirmed the kill. Check whether it is still running")));
                     }
                     follow();
                     return delete(drill.number() - KEPT).map(drill);
@@ -101,7 +101,7 @@ final class KillDrills {
                 .findFirst()
                 .orElseThrow(() -> Problem.of(
                                 ErrorCode.INVALID_FIELD,
-                                "process '" + process + "' does not answer, expected one of " + names(reports.stream()))
+                                "process '" + process + "' is not responding, expected one of " + names(reports.stream()))
                         .field("process"));
         if (!victim.killable()) {
             throw Problem.of(ErrorCode.NOT_KILLABLE, process + " was started without node.killable");
@@ -154,7 +154,7 @@ final class KillDrills {
         return redis.batch(List.of(command))
                 .map(List::getFirst)
                 .recover(failure -> Future.failedFuture(
-                        Problem.of(ErrorCode.UNAVAILABLE, "Redis does not respond: " + failure.getMessage())));
+                        Problem.of(ErrorCode.UNAVAILABLE, "Redis is not responding: " + failure.getMessage())));
     }
 
     private long now() {
@@ -162,6 +162,6 @@ final class KillDrills {
     }
 
     private static Problem underWay() {
-        return Problem.of(ErrorCode.CONFLICT, "The system still recovers from the last kill. Wait for its outcome");
+        return Problem.of(ErrorCode.CONFLICT, "The system is still recovering from the last kill. Wait for it to finish");
     }
 }

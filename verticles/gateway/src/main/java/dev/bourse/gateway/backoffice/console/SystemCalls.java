@@ -105,7 +105,7 @@ final class SystemCalls {
                                         info.get("used_memory_human"),
                                         info.get("connected_slaves"))))
                 .otherwise(failure -> new ProcessReport.Check(
-                        "Redis", false, "other processes cannot be asked: " + failure.getMessage()));
+                        "Redis", false, "cannot query the other processes: " + failure.getMessage()));
     }
 
     private Future<List<ProcessReport>> reports() {
@@ -159,8 +159,8 @@ final class SystemCalls {
                 .compose(found -> found.isEmpty()
                         ? Future.failedFuture(Problem.of(
                                 ErrorCode.UNKNOWN_BREACH,
-                                process + " keeps no breach at " + time
-                                        + ". It keeps only the newest ones, until it ends"))
+                                process + " has no breach recorded at " + time
+                                        + ". A process keeps only its latest breaches, and loses them on exit"))
                         : reply(found::getFirst));
     }
 
@@ -172,7 +172,7 @@ final class SystemCalls {
     }
 
     private Future<Reply> kill(Request request) {
-        return drills.orElseThrow(() -> Problem.of(ErrorCode.NOT_CONFIGURED, "The gateway has no Redis. Set redis.url"))
+        return drills.orElseThrow(() -> Problem.of(ErrorCode.NOT_CONFIGURED, "Redis is not configured for this gateway. Set redis.url"))
                 .kill(
                         request.body().text("process", MAX_NAME_LENGTH),
                         request.principal().user())

@@ -136,7 +136,7 @@ final class AllocationCalls {
                     lacks(ErrorCode.INSUFFICIENT_SHARES, lacking, instrument.base())
                             .field("quantity");
                 case MAX_OPEN_TRANSFERS ->
-                    Problem.of(ErrorCode.MAX_OPEN_TRANSFERS, "The account has 100 pending give-ups");
+                    Problem.of(ErrorCode.MAX_OPEN_TRANSFERS, "The account already has 100 pending give-ups");
                 default -> Rejections.problem(reason, outcome.allowed(), instrument, buy);
             };
         }
@@ -152,14 +152,14 @@ final class AllocationCalls {
                 .account(block)
                 .filter(account -> !account.isBlock())
                 .isPresent()) {
-            return Problem.of(ErrorCode.EXCEEDS_UNALLOCATED, "The account " + block + " is no block account")
+            return Problem.of(ErrorCode.EXCEEDS_UNALLOCATED, "Account " + block + " is not a block account")
                     .field("account");
         }
         return lots > 0
                 ? Rejections.problem(RejectReason.EXCEEDS_UNALLOCATED, lots, instrument, buy)
                 : Problem.of(
                                 ErrorCode.EXCEEDS_UNALLOCATED,
-                                "The account %d has no %s of %s left to allocate"
+                                "Account %d has no %s of %s left to allocate"
                                         .formatted(block, buy ? "buys" : "sales", instrument.symbol()))
                         .field("quantity");
     }
@@ -167,7 +167,7 @@ final class AllocationCalls {
     private static Problem lacks(ErrorCode code, int account, Asset asset) {
         return Problem.of(
                 code,
-                "The available " + asset.symbol() + " of the account " + account + " do not cover the allocation");
+                "The available " + asset.symbol() + " balance of account " + account + " does not cover the allocation");
     }
 
     private String whyNot(int receiver, int block) {
@@ -175,7 +175,7 @@ final class AllocationCalls {
             return " is the block account itself";
         }
         return firms().firmOf(receiver) == receiver
-                ? " is the own firm. Name one of its accounts"
+                ? " is the block account's own firm. Specify one of its accounts"
                 : " is an account of another firm";
     }
 

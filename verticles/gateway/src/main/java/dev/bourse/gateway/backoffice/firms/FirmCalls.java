@@ -87,8 +87,8 @@ final class FirmCalls {
                             .orElseThrow(() -> reason.orElseThrow() == RejectReason.ACCOUNT_EXISTS
                                     ? Problem.of(
                                                     ErrorCode.ACCOUNT_EXISTS,
-                                                    "The firm's account '" + name + "' exists, and is "
-                                                            + (block ? "no" : "a") + " block account")
+                                                    "The firm's account '" + name + "' already exists and is "
+                                                            + (block ? "not a" : "a") + " block account")
                                             .field("name")
                                     : Rejections.problem(reason.orElseThrow()));
                     return reason.isEmpty() ? Reply.created(account) : Reply.ok(account);

@@ -59,7 +59,7 @@ final class MemberCalls {
     private Future<Reply> add(Request request) {
         Firm firm = accounts.managedFirm(request);
         if (members(firm).count() >= MAX_MEMBERS) {
-            throw Problem.of(ErrorCode.TOO_MANY_USERS, "A firm can have " + MAX_MEMBERS + " members");
+            throw Problem.of(ErrorCode.TOO_MANY_USERS, "A firm can have at most " + MAX_MEMBERS + " members");
         }
         return management
                 .createMember(request.body(), membership(firm, request.body()))
@@ -96,10 +96,10 @@ final class MemberCalls {
                 .map(Long::intValue)
                 .collect(Collectors.toSet());
         if (!firm.accounts().keySet().containsAll(restricted)) {
-            throw body.invalid("accounts", "a list of accounts of the firm " + firm.id());
+            throw body.invalid("accounts", "a list of accounts that belong to firm " + firm.id());
         }
         if (role == FirmRole.ADMIN && !restricted.isEmpty()) {
-            throw body.invalid("accounts", "absent for the role admin, which has all accounts");
+            throw body.invalid("accounts", "absent for the admin role, which can access all accounts");
         }
         return new FirmMembership(firm.id(), role, restricted);
     }

@@ -198,7 +198,7 @@ final class ActionCalls {
         } catch (ArithmeticException unfit) {
             throw body.invalid(
                     field,
-                    "an amount within the price range, of which a lot gets a multiple of "
+                    "an amount within the price range whose value per lot is a multiple of "
                             + BigDecimal.ONE
                                     .movePointLeft(decimals)
                                     .divide(BigDecimal.valueOf(lots))

@@ -73,23 +73,23 @@ final class CalendarCalls {
                 .map(Planned::date)
                 .min(LocalDate::compareTo)
                 .map(first -> date.isBefore(first)
-                        ? "The date " + date + " is over"
-                        : "The date " + date + " is not scheduled yet. Such a holiday belongs in the calendar")
+                        ? "The date " + date + " is in the past"
+                        : "The date " + date + " is not scheduled yet. Add the holiday to the calendar instead")
                 .orElse("The market has no scheduled dates");
     }
 
     private static String brokenRule(DayOverride action) {
         return switch (action) {
-            case OPEN -> "The market is open already";
-            case CLOSE -> "The market is closed already";
-            case EXTEND -> "The market has no close left today that could move this far before the day ends";
-            case HOLIDAY, NULL_VAL -> "The date has no session that has yet to begin";
+            case OPEN -> "The market is already open";
+            case CLOSE -> "The market is already closed";
+            case EXTEND -> "There is no remaining close today that can be moved this far before the day ends";
+            case HOLIDAY, NULL_VAL -> "There is no upcoming session on this date";
         };
     }
 
     private static void rejectUnless(boolean belongs, Fields body, String field) {
         if (!belongs && body.has(field)) {
-            throw Problem.of(ErrorCode.UNKNOWN_FIELD, "The action has no field " + field)
+            throw Problem.of(ErrorCode.UNKNOWN_FIELD, "This action does not accept the field " + field)
                     .field(field);
         }
     }

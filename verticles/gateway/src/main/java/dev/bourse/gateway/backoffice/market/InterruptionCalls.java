@@ -85,7 +85,7 @@ final class InterruptionCalls {
                         failure,
                         ErrorCode.INVALID_INDEX_MEMBER,
                         "weight",
-                        "The index has its maximum of 1,000 members")));
+                        "The index has reached its maximum of 1,000 members")));
     }
 
     private Future<Reply> setDurations(Request request) {

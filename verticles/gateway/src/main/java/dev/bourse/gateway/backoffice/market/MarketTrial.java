@@ -90,7 +90,7 @@ final class MarketTrial {
             return List.of();
         }
         if (entry.items().isEmpty()) {
-            faults.add(new Fault(entry.line(), section + " is not a list, begin each of its entries with -"));
+            faults.add(new Fault(entry.line(), section + " must be a list, with each entry starting with -"));
         }
         return entry.items().orElse(List.of());
     }
@@ -182,7 +182,7 @@ final class MarketTrial {
     private boolean isNew(Body body) {
         Integer first = body.values.containsKey("symbol") ? lines.putIfAbsent(body.label, body.line) : null;
         if (first != null) {
-            body.fault("symbol", "line " + first + " has the same symbol, give it once");
+            body.fault("symbol", "the symbol is already defined on line " + first);
         }
         return first == null;
     }
@@ -320,7 +320,7 @@ final class MarketTrial {
             rules.values.forEach((field, value) -> {
                 try {
                     if (!named.add(field)) {
-                        rules.fault(field, field + " is given twice, give it once");
+                        rules.fault(field, field + " is specified more than once");
                     } else if (listed) {
                         apply(command.apply(new Fields(Collections.singletonMap(field, value))));
                     }

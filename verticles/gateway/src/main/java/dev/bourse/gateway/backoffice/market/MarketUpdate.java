@@ -147,7 +147,7 @@ public final class MarketUpdate {
                     Object present = listed.fixed().getValue(field.getKey());
                     if (!field.getValue().equals(present) && !wasRenamed(field.getKey(), field.getValue(), present)) {
                         conflicts.add(place(listing) + field.getKey() + " must be " + present + ", but is "
-                                + field.getValue() + ". It cannot change after the listing, so use another symbol");
+                                + field.getValue() + ". It cannot change after listing, so use another symbol");
                     }
                 }));
         return conflicts;
@@ -164,7 +164,7 @@ public final class MarketUpdate {
 
     private Future<Void> apply(Listing listing) {
         if (instrument(listing).filter(ListedInstrument::isDelisted).isPresent()) {
-            notes.add(place(listing) + "is delisted for good, remove it from the file");
+            notes.add(place(listing) + "is permanently delisted, remove it from the file");
             return Future.succeededFuture();
         }
         String key = Fields.wireName(listing.kind()) + " " + listing.symbol();
@@ -211,8 +211,8 @@ public final class MarketUpdate {
             if (!Objects.equals(before.getString(field), after.getString(field))) {
                 body.put(field, value instanceof Number number ? new BigDecimal(number.toString()) : value);
             } else if (named) {
-                notes.add(place(listing) + field + " stays " + present.getValue(field)
-                        + ", as an operator has set it. The file has " + value);
+                notes.add(place(listing) + field + " remains " + present.getValue(field)
+                        + ", because an operator set it. The file specifies " + value);
             }
         });
         return body;
@@ -268,7 +268,7 @@ public final class MarketUpdate {
                 .toList();
         if (!others.isEmpty()) {
             notes.add(definition.file.name()
-                    + ": instruments that it lacks stay listed until an operator delists them: "
+                    + ": instruments missing from the file stay listed until an operator delists them: "
                     + String.join(", ", others.subList(0, Math.min(others.size(), SHOWN_SYMBOLS)))
                     + (others.size() > SHOWN_SYMBOLS ? " and " + (others.size() - SHOWN_SYMBOLS) + " more" : ""));
         }
@@ -276,8 +276,8 @@ public final class MarketUpdate {
             notes.add(definition.file.name()
                     + ": warning: margin terms are ignored, because a real market is prefunded. Remove them");
         }
-        String made = changes == 0 ? "no change" : changes == 1 ? "1 change" : changes + " changes";
-        return new Result(definition.file.name() + " is applied with " + made, List.copyOf(notes));
+        String made = changes == 0 ? "no changes" : changes == 1 ? "1 change" : changes + " changes";
+        return new Result(definition.file.name() + " was applied with " + made, List.copyOf(notes));
     }
 
     private Optional<Listed> find(Listing listing) {

@@ -93,24 +93,24 @@ final class TradeCalls {
             case ACCOUNT_CLOSED ->
                 Problem.of(
                         ErrorCode.ACCOUNT_CLOSED,
-                        "The account " + rejected.accountId() + " is closed, so its trades are final");
+                        "Account " + rejected.accountId() + " is closed, so its trades are final");
             case TRADE_ALLOCATED ->
                 Problem.of(
                         ErrorCode.TRADE_ALLOCATED,
-                        "The block account " + rejected.accountId() + " has allocated the trade");
+                        "Block account " + rejected.accountId() + " has already allocated the trade");
             case INVALID_CORRECTION ->
-                Problem.of(ErrorCode.INVALID_CORRECTION, "The trade has this price and this quantity already");
+                Problem.of(ErrorCode.INVALID_CORRECTION, "The trade already has this price and quantity");
             case TRADE_REVISED ->
                 Problem.of(
                                 ErrorCode.TRADE_REVISED,
-                                "The trade has the revision %d, not %d. Look at it again"
+                                "The trade is at revision %d, not %d. Reload it and try again"
                                         .formatted(rejected.allowed(), revision))
                         .field("revision")
                         .allowed(String.valueOf(rejected.allowed()));
             case CAPACITY ->
                 Problem.of(
                         ErrorCode.CAPACITY,
-                        "The exchange can amend " + AmendedTrades.MAX_TRADES + " trades of two trading days");
+                        "The exchange can amend at most " + AmendedTrades.MAX_TRADES + " trades across two trading days");
             default -> Rejections.problem(rejected.reason());
         };
     }
@@ -118,7 +118,7 @@ final class TradeCalls {
     private static Problem lacks(ErrorCode code, RejectedDecoder rejected, Asset asset) {
         return Problem.of(
                 code,
-                "The account %d has a shortfall of %s %s. Wait for a deposit"
+                "Account %d has a shortfall of %s %s. Wait for a deposit"
                         .formatted(rejected.accountId(), asset.text(rejected.allowed()), asset.symbol()));
     }
 

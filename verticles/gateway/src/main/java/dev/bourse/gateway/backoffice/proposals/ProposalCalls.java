@@ -85,7 +85,7 @@ final class ProposalCalls {
                 .target(method, path)
                 .filter(found ->
                         Call.of(found.operation()).filter(guarded::containsKey).isPresent())
-                .orElseThrow(() -> fields.invalid("path", "the path of a call that can need a second operator"));
+                .orElseThrow(() -> fields.invalid("path", "the path of an endpoint that is subject to four-eyes approval"));
         // Otherwise a stolen API key could propose a new user or destination, which keys may not create.
         Call.of(target.operation()).orElseThrow().check(request.principal());
         boolean absent = body == Fields.ABSENT;
@@ -173,7 +173,7 @@ final class ProposalCalls {
     }
 
     private Future<Void> expire(Proposal proposal, String now) {
-        String detail = "The proposal %d has expired, because its facts were %s and are now %s. Propose it anew"
+        String detail = "Proposal %d has expired, because its facts changed from %s to %s. Submit a new proposal"
                 .formatted(proposal.id(), orNone(proposal.facts()), orNone(now));
         return store.close(proposal.id(), Status.EXPIRED, "")
                 .compose(closed -> Future.failedFuture(
@@ -193,7 +193,7 @@ final class ProposalCalls {
                 .isEmpty()) {
             throw Problem.of(
                     ErrorCode.SECOND_OPERATOR_NEEDED,
-                    "The proposer " + proposal.proposer() + " is no enabled operator any more. Propose it anew");
+                    "The proposer " + proposal.proposer() + " is no longer an active operator. Submit a new proposal");
         }
     }
 
@@ -225,7 +225,7 @@ final class ProposalCalls {
         return find(id).map(proposal -> {
             throw Problem.of(
                             ErrorCode.PROPOSAL_CLOSED,
-                            "The proposal %d is %s, and only an open one can be decided"
+                            "Proposal %d is %s. Only open proposals can be approved or rejected"
                                     .formatted(id, Fields.wireName(proposal.status())))
                     .field("id");
         });
@@ -234,7 +234,7 @@ final class ProposalCalls {
     private Future<Proposal> find(long id) {
         return store.find(id)
                 .map(found -> found.orElseThrow(
-                        () -> Problem.of(ErrorCode.UNKNOWN_PROPOSAL, "The proposal " + id + " does not exist")
+                        () -> Problem.of(ErrorCode.UNKNOWN_PROPOSAL, "Proposal " + id + " does not exist")
                                 .field("id")));
     }
 

@@ -95,13 +95,13 @@ final class SecondOperator {
                 : facts.stated(worst, request).map(now -> worst.allowsAlone(request.body(), now));
         return alone.compose(allowed -> allowed
                 ? handler.answer(request)
-                : Future.failedFuture(needed("This call can " + worst.can() + ", so it needs")));
+                : Future.failedFuture(needed("This request can " + worst.can() + ", so it requires")));
     }
 
     private static Problem needed(String subjectAndVerb) {
         return Problem.of(
                 ErrorCode.SECOND_OPERATOR_NEEDED,
-                subjectAndVerb + " a second operator. POST /v1/proposals asks for one");
+                subjectAndVerb + " approval from a second operator. Propose it with POST /v1/proposals");
     }
 
     /**
@@ -135,8 +135,7 @@ final class SecondOperator {
                         new ProposalStore.Booking(request.principal().user(), asset.id(), same, amount.units()), limit)
                 .compose(count -> {
                     if (count.id() == 0) {
-                        throw needed(("An operator can book %s %s in 24 hours alone, and you have booked %s."
-                                                + " The amount %s needs")
+                        throw needed(("An operator can book %s %s in 24 hours without approval," + " and you have booked %s. The amount %s requires")
                                         .formatted(
                                                 asset.text(limit),
                                                 asset.symbol(),

@@ -41,7 +41,7 @@ public final class RedisStore implements CheckedStore {
 
     @Override
     public String name() {
-        return "the Redis at " + address;
+        return "the Redis server at " + address;
     }
 
     @Override

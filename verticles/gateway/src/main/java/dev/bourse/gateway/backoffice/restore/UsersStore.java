@@ -220,9 +220,7 @@ public final class UsersStore implements CheckedStore {
         }
 
         private void summarize(int withoutUser, int unsure) {
-            summary = ("The users go on with %s. Lost accounts that are open again and empty: %d. Accounts without a"
-                            + " user: %d. Open transfers to compare with the bank: %d.%s"
-                            + " GET /v1/audit?call=adoptExchange has the lists")
+            summary = ("The user database now belongs to %s. Lost accounts reopened as empty: %d." + " Accounts without a user: %d. Open transfers to reconcile with the" + " bank: %d.%s See GET /v1/audit?call=adoptExchange for the lists")
                     .formatted(
                             timelines.describe(),
                             reopened.size(),

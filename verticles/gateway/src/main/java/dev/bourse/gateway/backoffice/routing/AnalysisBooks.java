@@ -39,7 +39,7 @@ public interface AnalysisBooks {
                         .<JsonArray>request(Stage.venueBook(instrument.id()), VenueQuotes.DEPTH, options)
                         .map(answer -> answer.body())
                         .onComplete(books -> context.runOnContext(back -> promise.handle(books)))))
-                .orElseGet(() -> Future.failedFuture("no feed of this cluster follows the market"));
+                .orElseGet(() -> Future.failedFuture("no feed in this cluster subscribes to the market"));
     }
 
     /** Asks a web process, for a gateway outside the cluster. */

@@ -40,8 +40,8 @@ final class ParentScheduler {
         this.runner = runner;
         this.current = current;
         this.clock = clock;
-        failed = telemetry.counter("routing.steps.failed", "steps of parent orders that failed and are repeated");
-        telemetry.gauge("routing.steps.under.way", "steps of parent orders in flight, at most 64", () -> steps);
+        failed = telemetry.counter("routing.steps.failed", "Parent order steps that failed and were retried");
+        telemetry.gauge("routing.steps.under.way", "Parent order steps in flight, at most 64", () -> steps);
     }
 
     /** Runs until the verticle ends. */

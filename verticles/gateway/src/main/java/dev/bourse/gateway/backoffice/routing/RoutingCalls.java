@@ -103,7 +103,7 @@ final class RoutingCalls {
     private Future<Reply> place(Request request) {
         Fields body = request.body();
         if (body.flag("paper") && !simulated) {
-            throw body.invalid("paper", "false, because a real market simulates no executions");
+            throw body.invalid("paper", "false, because a real market does not simulate executions");
         }
         accounts.refuseApplicant(accounts.home(request.principal()));
         placed.admit(request.principal().user(), clock.monotonicNanos());

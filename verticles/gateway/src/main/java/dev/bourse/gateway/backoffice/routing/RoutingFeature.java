@@ -42,7 +42,7 @@ public final class RoutingFeature implements Feature {
         gateway.telemetry()
                 .gauge(
                         "routing.books.unavailable",
-                        "markets of other venues whose last book could not be fetched",
+                        "External markets whose latest order book could not be fetched",
                         venues::failing);
     }
 

@@ -52,7 +52,7 @@ public record RoutingOptions(List<Market> markets, Optional<Origin> web, Duratio
             if (!fees.containsKey(venue)) {
                 settings.fault(
                         "routing.fees",
-                        "needs the taker fee of " + venue + " in basis points, such as " + venue + "=40");
+                        "must include the taker fee for " + venue + " in basis points, such as " + venue + "=40");
             }
             if (markets.put(market.instrument() + "=" + venue, market) != null) {
                 settings.fault(

@@ -36,7 +36,7 @@ public final class Folder implements AutoCloseable {
         } catch (FolderLock.InUse used) {
             throw new StartFailure(
                     used.getMessage()
-                            + ". Stop that gateway, or set another folder with --gateway.folder or --fix.folder",
+                            + ". Stop that gateway, or choose another directory with --gateway.folder or --fix.folder",
                     used);
         }
     }
@@ -52,7 +52,7 @@ public final class Folder implements AutoCloseable {
             return Secret.ofText(PrivateFiles.secret(file));
         } catch (IllegalArgumentException damaged) {
             throw new StartFailure(
-                    file + " is not a valid secret. Use the file of another gateway, or restore it from a backup",
+                    file + " is not a valid secret." + " Copy the file from another gateway, or restore it from a backup",
                     damaged);
         }
     }

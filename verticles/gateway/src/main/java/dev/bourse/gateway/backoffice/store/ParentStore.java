@@ -28,7 +28,7 @@ public interface ParentStore {
             if (!earlierRequest.equals(draft.request())) {
                 throw Problem.of(
                                 ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
-                                "The account used the client order id for another parent order, " + id)
+                                "The client order ID is already used by parent order " + id)
                         .field("clientOrderId");
             }
             return new Added(id, true);
@@ -37,7 +37,7 @@ public interface ParentStore {
 
     /** The error for an account that has reached its limit. */
     static Problem tooMany(int maxOpen) {
-        return Problem.of(ErrorCode.TOO_MANY_PARENT_ORDERS, "An account can have " + maxOpen + " open parent orders");
+        return Problem.of(ErrorCode.TOO_MANY_PARENT_ORDERS, "An account can have at most " + maxOpen + " open parent orders");
     }
 
     /** A decision as JSON with its seal, and the results of its child orders. */

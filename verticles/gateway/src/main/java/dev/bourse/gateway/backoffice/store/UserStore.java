@@ -41,7 +41,7 @@ public interface UserStore {
         private static final long serialVersionUID = 1L;
 
         public ConflictException(String name) {
-            super("another change of the user " + name + " was stored first", null, false, false);
+            super("user " + name + " was modified concurrently", null, false, false);
         }
     }
 }

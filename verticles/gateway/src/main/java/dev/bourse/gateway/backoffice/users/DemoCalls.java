@@ -159,7 +159,7 @@ final class DemoCalls implements SimulatedAccounts {
             throw notSimulated();
         }
         if (!address.isLoopback()) {
-            throw Problem.of(ErrorCode.DEMO_CLOSED, "Only a client on the server's own machine gets a demo account");
+            throw Problem.of(ErrorCode.DEMO_CLOSED, "Demo accounts are only available to clients on the same machine as the server");
         }
         rateLimit.admit(address.counted(), clock.monotonicNanos());
         UserCalls.requireRoom(gateway.users(), maxUsers);
@@ -178,7 +178,7 @@ final class DemoCalls implements SimulatedAccounts {
     }
 
     private static Problem notSimulated() {
-        return Problem.of(ErrorCode.DEMO_CLOSED, "Only a simulated market has demo accounts");
+        return Problem.of(ErrorCode.DEMO_CLOSED, "Demo accounts are only available in a simulated market");
     }
 
     /** Only the login changes. The user keeps its original name, and so all of its data. */
@@ -206,7 +206,7 @@ final class DemoCalls implements SimulatedAccounts {
 
     private static void requireUnnamed(User user) {
         if (!user.isUnnamedDemo()) {
-            throw Problem.of(ErrorCode.CONFLICT, "The user " + user.name() + " has a name and a password already");
+            throw Problem.of(ErrorCode.CONFLICT, "User " + user.name() + " already has a name and password");
         }
     }
 

@@ -25,7 +25,7 @@ public record FirstPassword(Optional<String> given, Password.Cost cost) {
                 Password.checkUncommon(KEY, password, FirstOperator.NAME);
             });
         } catch (Problem refused) {
-            settings.fault(KEY, "the password is not accepted: " + refused.detail());
+            settings.fault(KEY, "the password was rejected: " + refused.detail());
         }
         return new FirstPassword(given, cost);
     }

@@ -95,13 +95,12 @@ final class IdentityCalls {
         if (users.registeredFrom(request.address()) >= share) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_REQUESTS,
-                            "An address can register " + share + " users that are not verified yet. Try again when"
-                                    + " one of them is verified")
+                            "At most " + share + " unverified users can register from one IP address." + " Try again when one of them is verified")
                     .retryAfter(3_600);
         }
         if (users.registered() >= options.registration().maxUnverified()) {
             throw Problem.of(
-                            ErrorCode.TOO_MANY_USERS, "Too many registered users are not verified yet. Try again later")
+                            ErrorCode.TOO_MANY_USERS, "Too many users are awaiting verification. Try again later")
                     .retryAfter(3_600);
         }
         return passwords
@@ -136,7 +135,7 @@ final class IdentityCalls {
                     }
                     guard.succeeded(request.address(), name);
                     if (!users.user(name).map(User::enabled).orElse(false)) {
-                        throw Problem.of(ErrorCode.USER_DISABLED, "The user is disabled. Ask an operator");
+                        throw Problem.of(ErrorCode.USER_DISABLED, "The user is disabled. Contact an operator");
                     }
                     return factors.signIn(name, request.code(), known)
                             .compose(used -> known ? Future.succeededFuture() : remember(name, from))
@@ -150,7 +149,7 @@ final class IdentityCalls {
                 .filter(now ->
                         now.credentials().generation() == checked.credentials().generation())
                 .isEmpty()) {
-            throw Problem.of(ErrorCode.CONFLICT, "The user was changed during the login. Log in again");
+            throw Problem.of(ErrorCode.CONFLICT, "The user was modified during login. Log in again");
         }
         return begin(checked.name());
     }
@@ -215,7 +214,7 @@ final class IdentityCalls {
                         verified)
                 .map(correct -> {
                     if (!correct) {
-                        throw Problem.of(ErrorCode.WRONG_PASSWORD, "The password is wrong")
+                        throw Problem.of(ErrorCode.WRONG_PASSWORD, "The password is incorrect")
                                 .field("password");
                     }
                     guard.succeeded(request.address(), user.name());
@@ -227,7 +226,7 @@ final class IdentityCalls {
     static String newName(Fields body, Users users) {
         String name = body.text("user", 32);
         if (!NAME.matcher(name).matches()) {
-            throw body.invalid("user", "3 to 32 of a-z, 0-9, '.', '_' and '-', the first a letter or digit");
+            throw body.invalid("user", "3 to 32 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit");
         }
         if (users.named(name).isPresent()) {
             throw Problem.of(ErrorCode.USER_EXISTS, "The name " + name + " is taken")
@@ -256,7 +255,7 @@ final class IdentityCalls {
 
     private static void rejectIfEarly(long waitMillis) {
         if (waitMillis > 0) {
-            throw Problem.of(ErrorCode.TOO_MANY_ATTEMPTS, "Too many passwords were tried from this address. Wait")
+            throw Problem.of(ErrorCode.TOO_MANY_ATTEMPTS, "Too many password attempts from this IP address. Try again later")
                     .retryAfter(1 + waitMillis / 1_000);
         }
     }

@@ -68,7 +68,7 @@ final class KeyCalls {
         User user = own(request.principal());
         if (user.credentials().keys().size() >= User.MAX_KEYS) {
             throw Problem.of(
-                    ErrorCode.TOO_MANY_KEYS, "A user has " + User.MAX_KEYS + " keys at most. Revoke one first");
+                    ErrorCode.TOO_MANY_KEYS, "A user can have at most " + User.MAX_KEYS + " API keys. Revoke one first");
         }
         long now = clock.millis();
         Set<Scope> scopes = scopes(body, user);
@@ -97,7 +97,7 @@ final class KeyCalls {
     /** Revokes a key of a user, which also closes its connections. */
     static Future<Reply> revoke(User user, String key, UserChanges changes) {
         if (user.key(key).isEmpty()) {
-            throw Problem.of(ErrorCode.UNKNOWN_KEY, "The user has no key with this id")
+            throw Problem.of(ErrorCode.UNKNOWN_KEY, "The user has no API key with this ID")
                     .field("key");
         }
         return changes.change(user.name(), newest -> newest.withoutKey(key)).map(revoked -> Reply.ok(new JsonObject()));
@@ -130,7 +130,7 @@ final class KeyCalls {
                     .filter(allowed::contains)
                     .orElseThrow(() -> body.invalid(
                             "scopes",
-                            "some of " + allowed.stream().map(Scope::wireName).toList())));
+                            "a subset of " + allowed.stream().map(Scope::wireName).toList())));
         }
         if (requested.isEmpty()) {
             throw body.invalid("scopes", "at least one scope");
@@ -163,7 +163,7 @@ final class KeyCalls {
                     try {
                         return Network.parse(text);
                     } catch (IllegalArgumentException invalid) {
-                        throw body.invalid("addresses", "addresses or blocks such as 10.0.0.0/8 or 2001:db8::/32");
+                        throw body.invalid("addresses", "IP addresses or CIDR blocks such as 10.0.0.0/8 or 2001:db8::/32");
                     }
                 })
                 .toList();

@@ -59,7 +59,7 @@ final class OperatorRecovery {
                 INTERVAL_MILLIS,
                 timer -> vertx.executeBlocking(this::takeName, false)
                         .compose(name -> name.isEmpty() ? Future.succeededFuture() : recover(name))
-                        .onFailure(failure -> LOG.error("{} was not obeyed: {}", FILE, String.valueOf(failure)))
+                        .onFailure(failure -> LOG.error("{} was ignored: {}", FILE, String.valueOf(failure)))
                         .onComplete(done -> watch()));
     }
 
@@ -76,7 +76,7 @@ final class OperatorRecovery {
         if (users.user(name)
                 .filter(user -> user.role() == Role.OPERATOR && !InternalUsers.isInternal(name))
                 .isEmpty()) {
-            return Future.failedFuture("it must have the name of an operator");
+            return Future.failedFuture("it must contain an operator's name");
         }
         String password = RandomIds.next(random);
         AuditEntry entry = new AuditEntry(
@@ -90,7 +90,7 @@ final class OperatorRecovery {
                 .compose(recorded -> passwords.hashNew("password", password, name))
                 .compose(hash -> changes.change(name, newest -> newest.recovered(hash)))
                 .compose(changed -> vertx.executeBlocking(() -> folder.write(FirstPassword.FILE, password + "\n")))
-                .onSuccess(file -> LOG.warn("{} has no second factor now, and a new password in {}", name, file))
+                .onSuccess(file -> LOG.warn("reset 2FA for {}, the new password is in {}", name, file))
                 .mapEmpty();
     }
 }

@@ -25,8 +25,8 @@ final class Passwords {
         this.random = random;
         this.cost = cost;
         this.maxWaiting = maxWaiting;
-        refused = telemetry.counter("gateway.passwords.refused", "passwords rejected because too many were waiting");
-        telemetry.gauge("gateway.passwords.waiting", "passwords that are hashed or wait to be hashed", () -> waiting);
+        refused = telemetry.counter("gateway.passwords.refused", "Password checks rejected because the queue was full");
+        telemetry.gauge("gateway.passwords.waiting", "Password hashes in progress or queued", () -> waiting);
     }
 
     /** Hashes the new password of a user. Fails if it is a common one, naming the field that it came in. */

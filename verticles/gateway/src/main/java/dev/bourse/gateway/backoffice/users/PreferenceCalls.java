@@ -117,8 +117,8 @@ final class PreferenceCalls {
                 .compose(saved -> Future.failedFuture(Problem.of(
                         ErrorCode.TOO_MANY_PREFERENCES,
                         saved.size() >= PreferenceStore.MAX_DOCUMENTS && !saved.containsKey(name)
-                                ? "You have " + saved.size() + " preferences, and cannot have more. Delete one first"
-                                : "Your preferences can have " + maxBytes / 1024 + " KiB in all"
+                                ? "You have reached the limit of " + saved.size() + " preferences. Delete one first"
+                                : "Your preferences are limited to " + maxBytes / 1024 + " KiB in total"
                                         + (users.isVerified(user) ? "" : " until you are verified"))));
     }
 
@@ -155,7 +155,7 @@ final class PreferenceCalls {
         Operation operation = fields.choice("operation", List.of(Operation.values()));
         List<String> path = fields.texts("path", MAX_DEPTH);
         if (path.isEmpty()) {
-            throw fields.invalid("path", "a list of 1 to " + MAX_DEPTH + " texts");
+            throw fields.invalid("path", "a list of 1 to " + MAX_DEPTH + " strings");
         }
         if (operation == Operation.REMOVE && fields.has("content")) {
             throw fields.invalid("content", "absent for a removal");
@@ -168,7 +168,7 @@ final class PreferenceCalls {
                                         .distinct()
                                         .count()
                                 == ids.size())) {
-            throw fields.invalid("content", "an array of different ids");
+            throw fields.invalid("content", "an array of unique IDs");
         }
         return new PreferenceChange(operation, path, content);
     }
@@ -177,7 +177,7 @@ final class PreferenceCalls {
         try {
             return plain(String.valueOf(fields.value("content")));
         } catch (DecodeException notJson) {
-            throw fields.invalid("content", "JSON as text");
+            throw fields.invalid("content", "a string containing JSON");
         }
     }
 

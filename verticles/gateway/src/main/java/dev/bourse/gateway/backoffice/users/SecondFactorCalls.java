@@ -86,7 +86,7 @@ final class SecondFactorCalls {
         if (users.needsSecondFactor(user)) {
             throw Problem.of(
                     ErrorCode.CONFLICT,
-                    "The role " + user.role().wireName() + " needs a second factor. To replace it, enrol the new one");
+                    "The " + user.role().wireName() + " role requires two-factor authentication." + " To replace your authenticator, enrol the new one");
         }
         return changes.change(user.name(), User::withoutSecondFactor).map(removed -> status(request));
     }

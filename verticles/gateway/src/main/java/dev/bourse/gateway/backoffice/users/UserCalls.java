@@ -92,7 +92,7 @@ final class UserCalls {
 
     static void requireRoom(Users users, int maxUsers) {
         if (users.all().size() - users.registered() >= maxUsers) {
-            throw Problem.of(ErrorCode.TOO_MANY_USERS, "The maximum number of users is reached (gateway.max-users)");
+            throw Problem.of(ErrorCode.TOO_MANY_USERS, "The maximum number of users has been reached (gateway.max-users)");
         }
     }
 
@@ -131,12 +131,12 @@ final class UserCalls {
 
     private User withRole(User user, Role role) {
         if (isLastOperator(user)) {
-            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator must stay one. Create another one first");
+            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator's role cannot be changed. Create another operator first");
         }
         if (user.affiliation().isPresent() || InternalUsers.isInternal(user.name())) {
             throw Problem.of(
                             ErrorCode.CONFLICT,
-                            "Owners of accounts, members of firms and programs keep their roles. Create another user")
+                            "The role of an account owner, firm member or program cannot be changed." + " Create another user")
                     .field("role");
         }
         return user.withRole(role);
@@ -147,7 +147,7 @@ final class UserCalls {
         boolean enabled = body.flag("enabled");
         User user = requestedUser(request);
         if (!enabled && isLastOperator(user)) {
-            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator cannot be disabled. Create another one first");
+            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator cannot be disabled. Create another operator first");
         }
         return changes.change(user.name(), newest -> newest.withEnabled(enabled))
                 .map(changed -> Reply.ok(details(requestedUser(request))));
@@ -169,7 +169,7 @@ final class UserCalls {
     private Future<Reply> resetSecondFactor(Request request) {
         User user = requestedUser(request);
         if (user.credentials().secondFactor().isEmpty()) {
-            throw Problem.of(ErrorCode.NO_SECOND_FACTOR, user.name() + " has no second factor")
+            throw Problem.of(ErrorCode.NO_SECOND_FACTOR, user.name() + " has not set up two-factor authentication")
                     .field("user");
         }
         return changes.change(
@@ -188,7 +188,7 @@ final class UserCalls {
     private User requestedUser(Request request) {
         String name = request.parameters().text("user", 64);
         return users.user(name)
-                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_USER, "The user " + name + " does not exist")
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_USER, "User " + name + " does not exist")
                         .field("user"));
     }
 

@@ -47,7 +47,7 @@ public final class UserChanges {
 
     private Future<Void> change(String name, UnaryOperator<User> change, int attempts) {
         User newest = users.user(name)
-                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_USER, "The user " + name + " does not exist")
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_USER, "User " + name + " does not exist")
                         .field("user"));
         return store.save(change.apply(newest)).recover(failure -> {
             if (!(failure instanceof UserStore.ConflictException)) {
@@ -56,7 +56,7 @@ public final class UserChanges {
             return attempts > 1
                     ? change(name, change, attempts - 1)
                     : Future.failedFuture(Problem.of(
-                            ErrorCode.CONFLICT, "Other requests changed the user first. Read it again, then retry"));
+                            ErrorCode.CONFLICT, "The user was modified by another request. Reload the user, then retry"));
         });
     }
 }

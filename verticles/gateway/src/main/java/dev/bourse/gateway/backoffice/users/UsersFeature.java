@@ -93,7 +93,7 @@ public final class UsersFeature implements Feature {
         factors = new SecondFactors(users, changes, codes, gateway.clock());
         identity = new IdentityCalls(gateway, changes, sessions, sessionStore, passwords, factors, random, options);
         userCalls = new UserCalls(users, changes, sessions, passwords, random, gateway.clock(), options.maxUsers());
-        telemetry.gauge("gateway.sessions", "sessions that have not ended", sessions::size);
+        telemetry.gauge("gateway.sessions", "Active sessions", sessions::size);
         telemetry.gauge("gateway.sessions.reused", "refresh tokens that were used twice", sessions::reused);
         telemetry.gauge("gateway.nonces", "nonces of signed requests in memory", signatures::remembered);
         LOG.info(
@@ -176,7 +176,7 @@ public final class UsersFeature implements Feature {
     /** Starts a session for a user whom the caller has authenticated. */
     public JsonObject beginSession(String user) {
         if (users.user(user).filter(User::enabled).isEmpty()) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "The user " + user + " does not exist or is disabled");
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "User " + user + " does not exist or is disabled");
         }
         return identity.begin(user);
     }

@@ -61,11 +61,11 @@ public record ServiceOptions(
                 .flatMap(text -> WebhookSecret.of(text).stream())
                 .toList();
         if (valid.size() < secrets.size() || (url.isPresent() && valid.isEmpty())) {
-            settings.fault(name + ".secret", "must be whsec_ and the Base64 of 24 to 64 random bytes");
+            settings.fault(name + ".secret", "must be whsec_ followed by 24 to 64 random bytes in Base64");
         }
         List<String> keys = words(settings.secret(name + ".key"));
         if (keys.stream().anyMatch(key -> key.length() < MIN_KEY_LENGTH) || (url.isPresent() && keys.isEmpty())) {
-            settings.fault(name + ".key", "must have " + MIN_KEY_LENGTH + " or more random characters");
+            settings.fault(name + ".key", "must have at least " + MIN_KEY_LENGTH + " random characters");
         }
         return new ServiceOptions(name, role, url, valid, keys);
     }
@@ -85,10 +85,10 @@ public record ServiceOptions(
             }
             settings.fault(
                     name + ".url",
-                    "must be an https address without a user. http is allowed on this machine, or with " + name
+                    "must be an https URL without credentials. http is only allowed for this machine, or with " + name
                             + ".plain");
         } catch (URISyntaxException invalid) {
-            settings.fault(name + ".url", "is no address: " + invalid.getReason());
+            settings.fault(name + ".url", "is not a valid URL: " + invalid.getReason());
         }
         return Optional.empty();
     }

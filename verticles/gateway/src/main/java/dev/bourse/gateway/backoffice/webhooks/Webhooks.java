@@ -73,7 +73,7 @@ public final class Webhooks {
         return gateway.telemetry()
                 .counter(
                         "gateway.webhooks",
-                        "attempts to deliver a webhook",
+                        "Webhook delivery attempts",
                         "service",
                         service.name(),
                         "outcome",
@@ -90,7 +90,7 @@ public final class Webhooks {
         gateway.telemetry()
                 .gauge(
                         "gateway.webhooks.open",
-                        "requests that a service has not answered",
+                        "Requests awaiting a response from an external service",
                         requests::count,
                         "service",
                         service.name());
@@ -203,7 +203,7 @@ public final class Webhooks {
             }
             delivered.increment();
             if (failing) {
-                LOG.info("{}.url receives webhooks again", service.name());
+                LOG.info("{}.url is receiving webhooks again", service.name());
             }
             failing = false;
             return REMINDER_MILLIS;
@@ -213,7 +213,7 @@ public final class Webhooks {
             failed.increment();
             if (!failing) {
                 LOG.warn(
-                        "the webhook {} to {}.url has failed and is sent again: {}", webhook.id(), service.name(), why);
+                        "cannot deliver webhook {} to {}.url, retrying: {}", webhook.id(), service.name(), why);
             }
             failing = true;
             return retryMillis(attempt);

@@ -41,7 +41,7 @@ class ScanAlertTest {
         AlertBook book = AlertBook.EMPTY.put(onScan("a"), UNVERIFIED).put(onScan("b"), UNVERIFIED);
 
         assertThat(book.put(onScan("a"), UNVERIFIED)).isEqualTo(book);
-        assertThatThrownBy(() -> book.put(onScan("c"), UNVERIFIED)).hasMessageContaining("2 alerts on scans");
+        assertThatThrownBy(() -> book.put(onScan("c"), UNVERIFIED)).hasMessageContaining("2 scan alerts");
     }
 
     private List<String> check(long second, String... symbols) {

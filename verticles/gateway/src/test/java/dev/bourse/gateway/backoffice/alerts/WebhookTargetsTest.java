@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class WebhookTargetsTest {
     private static final String URL = "https://hooks.example/secret";
-    private static final String NOT_PUBLIC = "The URL does not lead to a public address";
+    private static final String NOT_PUBLIC = "The URL does not resolve to a public address";
     private static final List<Network> OWN = List.of(Network.parse("2a01:4f8:1:2::5/64"), Network.parse("5.9.1.2/26"));
 
     private final WebhookTargets targets =

@@ -46,7 +46,7 @@ class MarketDefinitionTest {
                 .containsExactlyInAnyOrder(
                         "m.yaml:1: The field calender is unknown",
                         "m.yaml:3: asset EUR, approvalLimit: amount is 0.001",
-                        "m.yaml:5: asset A: line 4 has the same symbol",
+                        "m.yaml:5: asset A: the symbol is already defined on line 4",
                         "m.yaml:6: asset B: decimals is 19",
                         "m.yaml:6: asset B: The field colour is unknown",
                         "m.yaml:13: instrument A: makerFeeBps is '10001'",
@@ -66,7 +66,7 @@ class MarketDefinitionTest {
     @CsvSource(delimiter = '|', textBlock = """
         ''                                     | m.yaml:1: the file has no sections
         assets: [                              | m.yaml:1: this is not YAML
-        assets: {symbol: A}                    | m.yaml:1: assets is not a list
+        assets: {symbol: A}                    | m.yaml:1: assets must be a list
         assets: [A]                            | m.yaml:1: asset: has no fields
         assets: [{symbol: [A], decimals: 0}]   | m.yaml:1: asset: symbol must have one value
         assets: [{symbol: A B, decimals: 0}]   | m.yaml:1: asset A B: symbol

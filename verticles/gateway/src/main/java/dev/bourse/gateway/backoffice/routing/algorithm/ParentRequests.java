@@ -127,7 +127,7 @@ public final class ParentRequests {
                         .map(weight -> Step.number("profile", weight).longValue())
                         .toList();
         if (weights.stream().allMatch(weight -> weight == 0) || weights.size() > (end - start) / SECOND) {
-            throw body.invalid("profile", "at most one weight for each second, with at least one above 0");
+            throw body.invalid("profile", "at most one weight per second, with at least one above 0");
         }
         return new VolumeCurve(start, Math.ceilDiv(end - start, weights.size()), weights);
     }

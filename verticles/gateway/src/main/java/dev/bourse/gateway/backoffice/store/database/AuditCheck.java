@@ -58,11 +58,11 @@ final class AuditCheck {
             boolean follows = link.follows(hash, secret);
             // A gap in the numbers is valid if the hashes still chain, because a restore skips numbers.
             if (number != last + 1 && !follows) {
-                return new Check(last, hash, 0, "The entries " + (last + 1) + " to " + (number - 1) + " are missing");
+                return new Check(last, hash, 0, "Entries " + (last + 1) + " to " + (number - 1) + " are missing");
             }
             if (!follows) {
                 return new Check(
-                        last, hash, 0, "The entry " + number + " was changed, or an entry before it was removed");
+                        last, hash, 0, "Entry " + number + " was modified, or an earlier entry was removed");
             }
             last = number;
             hash = link.hash();

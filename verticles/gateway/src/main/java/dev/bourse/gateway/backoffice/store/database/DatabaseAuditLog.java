@@ -132,7 +132,7 @@ final class DatabaseAuditLog implements AuditLog {
     private Future<Long> add(Pending pending) {
         if (entries.isFull()) {
             return Future.failedFuture(
-                    Problem.of(ErrorCode.OVERLOADED, "Too many audit entries wait to be written. Retry the request")
+                    Problem.of(ErrorCode.OVERLOADED, "Too many audit entries are waiting to be written. Retry the request")
                             .retryAfter(1));
         }
         entries.add(pending);

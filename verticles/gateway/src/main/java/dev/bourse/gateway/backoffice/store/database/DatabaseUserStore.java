@@ -100,7 +100,7 @@ final class DatabaseUserStore implements UserStore {
         try {
             user = json == null ? null : UserJson.read(new JsonObject(json));
         } catch (RuntimeException damaged) {
-            LOG.error("the user {} in the database is not valid and cannot sign in", name, damaged);
+            LOG.error("user {} has an invalid database record and cannot log in", name, damaged);
             user = null;
         }
         Map<String, User> loading = loaded;

@@ -259,7 +259,7 @@ public final class GatewayDatabase implements GatewayStores {
                 .otherwiseEmpty()
                 .andThen(tried -> tables.stop())
                 .compose(tried -> keepUnstored(vertx, folder))
-                .onFailure(failure -> LOG.error("audit entries that wait for the database are lost", failure));
+                .onFailure(failure -> LOG.error("audit entries queued for the database were lost", failure));
     }
 
     private Future<Void> keepUnstored(Vertx vertx, Folder folder) {
@@ -268,7 +268,7 @@ public final class GatewayDatabase implements GatewayStores {
             if (lines.isEmpty()) {
                 folder.delete(UnstoredAudit.FILE);
             } else {
-                LOG.warn("audit entries wait for the database in {}", folder.write(UnstoredAudit.FILE, lines));
+                LOG.warn("audit entries are saved in {} until the database is available", folder.write(UnstoredAudit.FILE, lines));
             }
             return null;
         });
@@ -286,7 +286,7 @@ public final class GatewayDatabase implements GatewayStores {
     public void measure(Telemetry telemetry) {
         telemetry.gauge(
                 "gateway.database.connected",
-                "1 if the database answers, 0 if users can sign in but not be changed",
+                "1 if the database is reachable. At 0, users can log in but cannot be modified",
                 () -> tables.isAvailable() ? 1 : 0);
         measure(telemetry, "sessions", sessions.writes());
         measure(telemetry, "signatures", signatures.writes());
@@ -300,10 +300,10 @@ public final class GatewayDatabase implements GatewayStores {
     }
 
     private static void measure(Telemetry telemetry, String kind, WriteBehind<?> writes) {
-        telemetry.gauge("gateway.database.waiting", "entries that wait to be stored", writes::waiting, "kind", kind);
+        telemetry.gauge("gateway.database.waiting", "Entries waiting to be stored", writes::waiting, "kind", kind);
         telemetry.gauge(
                 "gateway.database.lost",
-                "entries that were not stored, because too many waited",
+                "Entries dropped because the queue was full",
                 writes::lost,
                 "kind",
                 kind);
@@ -349,7 +349,7 @@ public final class GatewayDatabase implements GatewayStores {
 
     private static void report(Throwable failure) {
         if (!Tables.isUnavailable(failure)) {
-            LOG.warn("the gateway's tables cannot be followed or cleaned", failure);
+            LOG.warn("cannot poll or clean up the gateway's tables", failure);
         }
     }
 

@@ -76,7 +76,7 @@ final class Tables {
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .onSuccess(answered -> {
                     if (!available) {
-                        LOG.info("the database answers again");
+                        LOG.info("the database is reachable again");
                     }
                     available = true;
                 })
@@ -86,13 +86,13 @@ final class Tables {
                     }
                     if (available && !stopped) {
                         LOG.warn(
-                                "the database does not answer ({}). Users can sign in and trade, but not be changed",
+                                "the database is not responding ({})." + " Users can log in and trade, but cannot be modified",
                                 String.valueOf(failure.getMessage()));
                     }
                     available = false;
                     return Future.failedFuture(Problem.of(
                                     ErrorCode.DATABASE_UNAVAILABLE,
-                                    "The database did not answer. Check whether the change was made, then retry")
+                                    "The database did not respond. Check whether the change was made, then retry")
                             .retryAfter(1));
                 });
     }

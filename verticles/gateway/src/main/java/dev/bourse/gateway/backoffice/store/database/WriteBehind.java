@@ -81,7 +81,7 @@ final class WriteBehind<T> {
                 return Future.succeededFuture();
             }
             if (result.failed()) {
-                LOG.error("the database has refused {} {}", batch.size(), name, result.cause());
+                LOG.error("the database rejected {} {}", batch.size(), name, result.cause());
                 lost += batch.size();
             }
             batch = List.of();

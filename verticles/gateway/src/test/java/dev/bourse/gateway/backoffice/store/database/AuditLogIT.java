@@ -82,7 +82,7 @@ class AuditLogIT {
         TestDatabase.run(url, UNLOCK, "UPDATE gateway.audit SET address = '192.0.2.1' WHERE number = 3");
 
         assertThat(check().last()).isEqualTo(2);
-        assertThat(check().fault()).contains("The entry 3 was changed");
+        assertThat(check().fault()).contains("Entry 3 was modified");
     }
 
     @Test
@@ -91,10 +91,10 @@ class AuditLogIT {
             add(now, "ann");
         }
         TestDatabase.run(url, UNLOCK, "DELETE FROM gateway.audit WHERE number IN (2, 3)");
-        assertThat(check().fault()).isEqualTo("The entries 2 to 3 are missing");
+        assertThat(check().fault()).isEqualTo("Entries 2 to 3 are missing");
 
         TestDatabase.run(url, "DELETE FROM gateway.audit WHERE number = 1");
-        assertThat(check().fault()).contains("an entry before it was removed");
+        assertThat(check().fault()).contains("an earlier entry was removed");
     }
 
     @Test
