@@ -15,8 +15,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "partitions of {{ $labels.group }} have no owner: only {{ $value }} have one"
-            description: The instruments of these partitions get no ticks, states or signals. Check the pods of the group that are not ready. /health/ready of a pod gives the reason.
+            summary: "{{ $labels.group }} has unowned partitions: only {{ $value }} have an owner"
+            description: Instruments in these partitions receive no ticks, states or signals. Check /health/ready on the group's unready pods.
         - alert: BourseGroupAbsent
           expr: |-
             absent(bourse_partitions_held{group="data"})
@@ -26,8 +26,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "no process of {{ $labels.group }} has metrics"
-            description: No process runs, or Prometheus cannot reach the management ports.
+            summary: "no {{ $labels.group }} process is reporting metrics"
+            description: Either no process is running, or Prometheus cannot reach the management ports.
         - alert: BourseProcessLost
           expr: |-
             count by (namespace, group) (bourse_partitions_held)
@@ -37,7 +37,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.group }} has {{ $value }} processes, fewer than in the last hour"
-            description: 'Other processes have its partitions. Start it again. Otherwise, the next failure can lose data. After a planned scale-in, the alert ends by itself within an hour.'
+            description: Other processes have taken over its partitions. Restart the missing process, because another failure could lose data. After a planned scale-in, this alert clears within an hour.
         - alert: BourseNotReady
           expr: |-
             bourse_ready == 0
@@ -46,7 +46,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} is not ready"
-            description: /health/ready of the pod gives the reason.
+            description: Check the pod's /health/ready for the reason.
         - alert: BourseBatchesLost
           expr: |-
             sum by (namespace, stage) (increase(bourse_batches_lost_total[10m])) > 0
@@ -54,8 +54,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "batches of {{ $labels.stage }} are lost"
-            description: 'The sender no longer had the batches that a new receiver needed. States and signals since then lack these ticks. To repair them, replay the feed.'
+            summary: "batches of {{ $labels.stage }} were lost"
+            description: The sender no longer had the batches that a new receiver needed, so later states and signals do not reflect those ticks. Replay the feed to repair them.
         - alert: BourseBatchGaps
           expr: |-
             sum by (namespace, stage) (rate(bourse_batches_gaps_total[5m])) > 0
@@ -64,7 +64,7 @@ spec:
             severity: warning
           annotations:
             summary: "batches of {{ $labels.stage }} keep arriving with gaps"
-            description: Receivers request the missing batches again, which takes time. Check the network between the pods.
+            description: Receivers have to request the missing batches again, which adds latency. Check the network between the pods.
         - alert: BourseEngineFailing
           expr: |-
             sum by (namespace, engine) (increase(bourse_classification_engine_failures_total[15m])) > 0
@@ -72,8 +72,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "engine {{ $labels.engine }} fails on some states"
-            description: Those states get no signal from this engine. The log and './bourse engine list' show the symbols and the stack trace.
+            summary: "engine {{ $labels.engine }} is failing on some states"
+            description: The engine produces no signals for those states. See the log or './bourse engine list' for the symbols and stack trace.
         - alert: BourseEngineSuspended
           expr: |-
             max by (namespace, engine) (bourse_classification_engine_suspended) > 0
@@ -91,8 +91,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $value | humanizePercentage }} of the records of {{ $labels.feed }} are rejected"
-            description: The label verdict of bourse_feed_records_total has the reasons. To get the records, set data.rejects.file.
+            summary: "{{ $value | humanizePercentage }} of records from {{ $labels.feed }} are being rejected"
+            description: See the verdict label on bourse_feed_records_total for the reasons. Set data.rejects.file to capture the records.
         - alert: BourseFeedSilent
           expr: |-
             sum by (namespace) (rate(bourse_data_ticks_total[5m])) == 0
@@ -101,7 +101,7 @@ spec:
             severity: warning
           annotations:
             summary: "no ticks from any feed for five minutes"
-            description: 'Outside trading hours, this is normal. Otherwise, check the connection of the vendor and the state group.'
+            description: This is normal outside trading hours. Otherwise, check the vendor connection and the state group.
         - alert: BourseTicksDropped
           expr: |-
             sum by (namespace) (rate(bourse_data_shed_total[5m]) + rate(bourse_data_conflated_total[5m])) > 0
@@ -109,7 +109,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "ticks are dropped or merged because the analysis is too slow"
+            summary: ticks are being dropped or merged because the signal pipeline cannot keep up
             description: 'The state group is slower than the feeds. Check its CPU and bourse_hop_seconds, or add a pod.'
         - alert: BourseSymbolsNotAdded
           expr: |-
@@ -119,7 +119,7 @@ spec:
             severity: warning
           annotations:
             summary: "a new symbol could not be added"
-            description: Its ticks are rejected until this works. /health/ready of the data pod gives the symbol.
+            description: Its ticks are rejected until it has been added. Check the data pod's /health/ready for the symbol.
         - alert: BourseHopSlow
           expr: |-
             max by (namespace, hop) (bourse_hop_seconds{quantile="0.99",hop!~"failover.*|exchange.command"}) > 0.1
@@ -138,8 +138,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: no node of the exchange has metrics
-            description: 'Trading has stopped. Check the pods of bourse-exchange. The last line in the log of a node gives the reason why it ended.'
+            summary: no exchange node is reporting metrics
+            description: Trading has stopped. Check the bourse-exchange pods. A node's last log line explains why it exited.
         - alert: BourseExchangeLeaderless
           expr: |-
             sum by (namespace) (bourse_exchange_leader) == 0
@@ -148,7 +148,7 @@ spec:
             severity: critical
           annotations:
             summary: the exchange has no leader
-            description: 'Trading has stopped. A leader needs more than half of the nodes. Start the missing nodes, and check the network between them.'
+            description: Trading has stopped. Electing a leader requires a quorum of more than half the nodes. Start the missing nodes and check the network between them.
         - alert: BourseInvariantViolated
           expr: |-
             bourse_exchange_invariants_violated == 1
@@ -156,8 +156,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "money, shares or books are wrong on {{ $labels.pod }}"
-            description: Freeze all withdrawals. The log of the node names the account or asset. If it is one node, restart it. If it is all of them, halt the market.
+            summary: "a cash, share or order book invariant is violated on {{ $labels.pod }}"
+            description: Freeze all withdrawals. The node's log identifies the account or asset. If one node is affected, restart it. If all nodes are affected, halt the market.
         - alert: BourseClockRefused
           expr: |-
             bourse_exchange_clock_refused == 1
@@ -165,8 +165,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "the clock of {{ $labels.pod }} is more than five minutes from the exchange's time"
-            description: Trading goes on by the exchange's time. Set the clock of the machine. If it is right, confirm it as docs/operate/clocks.md says.
+            summary: "the clock on {{ $labels.pod }} differs from exchange time by more than five minutes"
+            description: Trading continues on exchange time. Correct the machine's clock. If it is already correct, confirm it as described in docs/operate/clocks.md.
         - alert: BourseExchangeTimeSkew
           expr: |-
             abs(bourse_exchange_clock_skew_seconds) > 1 and on (namespace, pod) bourse_exchange_leader == 1
@@ -174,8 +174,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "the exchange's time is {{ $value }} s from the clock of its leader"
-            description: Timestamps and trading hours are off by as much. A difference of up to five minutes shrinks by itself. Check NTP on the machine.
+            summary: "exchange time differs from the leader's clock by {{ $value }} s"
+            description: Timestamps and trading hours are off by the same amount. A skew of up to five minutes is corrected gradually. Check NTP on the machine.
         - alert: BourseNodeClocksDiffer
           expr: |-
             max by (namespace) (bourse_exchange_clock_skew_seconds) - min by (namespace) (bourse_exchange_clock_skew_seconds) > 1
@@ -183,7 +183,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "the clocks of the exchange's nodes differ by {{ $value }} s"
+            summary: "the exchange nodes' clocks differ by {{ $value }} s"
             description: Check NTP on the machine whose bourse_exchange_clock_skew_seconds is furthest from 0.
         - alert: BourseClockSkew
           expr: |-
@@ -192,8 +192,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "the clock of {{ $labels.pod }} is {{ $value }} s from that of Prometheus"
-            description: Signatures, tokens and second factors depend on the time of day. Check NTP on both machines.
+            summary: "the clock on {{ $labels.pod }} differs from the Prometheus clock by {{ $value }} s"
+            description: Signatures, tokens and 2FA codes depend on accurate time. Check NTP on both machines.
         - alert: BourseLeaderUnreachable
           expr: |-
             sum by (namespace) (bourse_exchange_clients_relayed) > 0
@@ -202,7 +202,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $value }} gateways reach the exchange's leader only through another node"
-            description: Trading goes on, but more slowly. Check the network between the gateways and the leader, in both directions.
+            description: Trading continues with higher latency. Check the network between the gateways and the leader in both directions.
         - alert: BourseUpgradeUnfinished
           expr: |-
             bourse_exchange_version_offered > bourse_exchange_version
@@ -210,8 +210,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.pod }} has waited for an hour to switch the version"
-            description: Another node is down, runs the earlier release, or has cluster.max-version. Upgrade it, or take this node back.
+            summary: "{{ $labels.pod }} has been waiting an hour for the version switch"
+            description: Another node is down, is running the previous release, or has cluster.max-version set. Upgrade that node, or roll this one back.
         - alert: BourseExchangeNodeLost
           expr: |-
             count by (namespace) (bourse_exchange_leader) < max by (namespace) (bourse_exchange_members)
@@ -219,7 +219,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "only {{ $value }} nodes of the exchange are running"
+            summary: "only {{ $value }} exchange nodes are running"
             description: Trading continues, but the failure of another node can stop it. Start the missing node.
         - alert: BourseGatewayAbsent
           expr: |-
@@ -228,8 +228,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: no gateway has metrics
-            description: Clients cannot send orders. Check the pod of bourse-gateway and its log.
+            summary: no gateway is reporting metrics
+            description: Clients cannot send orders. Check the bourse-gateway pods and their logs.
         - alert: BourseGatewayDisconnected
           expr: |-
             max by (namespace) (bourse_gateway_exchange_connected) == 0
@@ -237,7 +237,7 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: no gateway has a connection to the exchange
+            summary: no gateway is connected to the exchange
             description: Orders are rejected with status 503. Check whether the exchange has a leader, then the network between gateway and exchange (UDP 9700 to 9729).
         - alert: BourseGatewayWithoutDatabase
           expr: |-
@@ -246,8 +246,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: a gateway has no connection to PostgreSQL
-            description: Users can sign in and trade, but changes of users are rejected with status 503. Check PostgreSQL, and the secret bourse-database.
+            summary: a gateway cannot reach PostgreSQL
+            description: Users can log in and trade, but changes to users are rejected with status 503. Check PostgreSQL and the bourse-database secret.
         - alert: BourseWebhooksFailing
           expr: |-
             sum by (namespace, service) (increase(bourse_gateway_webhooks_total{outcome="failed"}[10m])) > 0
@@ -256,8 +256,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: the bank or the identity service receives no webhooks
-            description: Payments or identity checks wait, and go on when the service answers again. The gateway logs the first failure. Check the service and its address.
+            summary: webhooks to the bank or identity service are failing
+            description: Payments or identity checks are on hold until the service responds. The gateway logs the first failure. Check the service and its URL.
         - alert: BourseAccountsLiquidated
           expr: |-
             max by (namespace) (increase(bourse_gateway_margin_reports_total{state="liquidation"}[10m])) > 0
@@ -266,8 +266,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: accounts are below their maintenance margin, and are liquidated
-            description: The log of the gateway names them, and GET /v1/margin lists those that still wait. If nothing can trade, see "Loans at risk" in docs/operate/operations.md.
+            summary: accounts are below their maintenance margin and are being liquidated
+            description: The gateway logs the affected accounts, and GET /v1/margin lists those awaiting liquidation. If the liquidation orders cannot trade, see docs/operate/operations.md#loans-at-risk.
         - alert: BourseMarginDeficit
           expr: |-
             max by (namespace, asset) (bourse_gateway_margin_deficit) > 0
@@ -275,8 +275,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "accounts owe {{ $value | humanize }} {{ $labels.asset }} more than they have"
-            description: This is a loss of the exchange unless the owners pay. GET /v1/margin lists them first. See "Loans at risk" in docs/operate/operations.md.
+            summary: "accounts have negative equity of {{ $value | humanize }} {{ $labels.asset }}"
+            description: The exchange bears this loss unless the account owners pay. GET /v1/margin lists these accounts first. See docs/operate/operations.md#loans-at-risk.
         - alert: BourseAssetMissing
           expr: |-
             max by (namespace, asset) (bourse_gateway_margin_missing) > 0
@@ -285,7 +285,7 @@ spec:
             severity: critical
           annotations:
             summary: "the exchange has lent {{ $value | humanize }} {{ $labels.asset }} more than it has"
-            description: The last withdrawals of this asset would be refused. Deposit the missing amount to account 0.
+            description: The exchange could not cover all withdrawals of this asset. Deposit the shortfall into account 0.
         - alert: BourseOrdersUnanswered
           expr: |-
             sum by (namespace) (increase(bourse_gateway_commands_unanswered_total[5m])) > 0
@@ -293,8 +293,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $value | humanize }} commands got no answer from the exchange"
-            description: 'Clients do not know whether they were executed, and send them again. The failure of a leader causes one burst. If there are more, check the logs of the nodes.'
+            summary: "{{ $value | humanize }} commands received no response from the exchange"
+            description: The outcome of these commands is unknown, so clients must retry them. A leader failover causes a single burst. If it continues, check the node logs.
         - alert: BourseOrdersSlow
           expr: |-
             max by (namespace) (bourse_hop_seconds{hop="exchange.command",quantile="0.99"}) > 0.05
@@ -302,8 +302,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "the p99 latency of commands is {{ $value | humanizeDuration }}"
-            description: Check the CPU of the leader, the speed of its disk, and the network between the nodes.
+            summary: "p99 command latency is {{ $value | humanizeDuration }}"
+            description: Check the leader's CPU and disk latency, and the network between the nodes.
         - alert: BourseDiskFilling
           expr: |-
             bourse_exchange_disk_free_bytes < 2e9
@@ -312,8 +312,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "the disk of {{ $labels.pod }} will soon be full"
-            description: A node ends if there is no space for its journal. Enlarge the volume, or lower exchange.retained-output-bytes or exchange.retained-snapshots.
+            summary: "the disk on {{ $labels.pod }} will soon be full"
+            description: A node exits when it runs out of journal space. Expand the volume, or lower exchange.retained-output-bytes or exchange.retained-snapshots.
         - alert: BourseExchangeFull
           expr: |-
             bourse_exchange_capacity_used > 0.8
@@ -331,7 +331,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} cannot archive its journal"
-            description: Until this works, it deletes nothing, and it ends when its disk is full. Check the folder or command of exchange.archive. The log has the error.
+            description: The node deletes nothing until archiving succeeds, and will exit if its disk fills up. See its log for the error, and check the directory or command in exchange.archive.
         - alert: BourseArchiveHasGap
           expr: |-
             bourse_exchange_archive_gap == 1
@@ -339,8 +339,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "the archive of {{ $labels.pod }} lacks a part of the journal"
-            description: No restore can reach a moment in this part, and no report can be built from it again. Make a backup now, and keep the archives of the other nodes. Nodes that share one folder fill each other's gaps.
+            summary: "the archive for {{ $labels.pod }} is missing part of the journal"
+            description: Point-in-time recovery and report rebuilds are not possible within the gap. Take a backup now, and keep the other nodes' archives. Nodes that share an archive directory fill each other's gaps.
         - alert: BourseArchiveLate
           expr: |-
             bourse_archive_lag_seconds > 300
@@ -349,7 +349,7 @@ spec:
             severity: warning
           annotations:
             summary: "the second site {{ $labels.pod }} is {{ $value | humanizeDuration }} behind the exchange"
-            description: If the exchange is lost now, so are the commands of this time. Check whether the node archives its journal (bourse_exchange_archive_waiting), and whether the second site can read the archive.
+            description: If the primary site fails now, the commands from this period will be lost. Check that the node is archiving its journal (bourse_exchange_archive_waiting) and that the second site can read the archive.
         - alert: BourseNodeHealing
           expr: |-
             bourse_exchange_healing == 1
@@ -357,8 +357,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.pod }} has been out of the exchange for 15 minutes"
-            description: It waits for other nodes, or fetches from them. Its /health/ready gives the reason, and docs/operate/repair.md the cure.
+            summary: "{{ $labels.pod }} has been out of the exchange cluster for 15 minutes"
+            description: The node is waiting for its peers or copying their files. Check its /health/ready for the reason, and see docs/operate/repair.md.
         - alert: BourseNodeDamaged
           expr: |-
             bourse_exchange_damaged_files > 0
@@ -367,7 +367,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} has a damaged file that it cannot repair"
-            description: Its log names the file. Bring all nodes up, so that it can fetch a good copy. See docs/operate/repair.md.
+            description: The node's log identifies the file. Start all other nodes so that it can fetch an intact copy. See docs/operate/repair.md.
         - alert: BourseNodeRepaired
           expr: |-
             bourse_exchange_repairs > 0
@@ -377,7 +377,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} has repaired a damaged file"
-            description: Nothing is lost, and its log names the file. If this happens again, replace the disk.
+            description: No data was lost. The node's log identifies the file. If this happens again, replace the disk.
         - alert: BourseScrubStopped
           expr: |-
             changes(bourse_exchange_scrub_bytes[1h]) == 0
@@ -387,7 +387,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} has not checked its files for an hour"
-            description: Damage could stay unnoticed until the others have deleted the original. Check its /health/ready, and exchange.scrub-interval.
+            description: Corruption could go unnoticed until the other nodes have deleted their copies. Check the node's /health/ready and exchange.scrub-interval.
         - alert: BourseSnapshotsStopped
           expr: |-
             changes(bourse_exchange_snapshots[1h]) == 0
@@ -397,8 +397,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.pod }} has taken no snapshot for an hour"
-            description: Without snapshots, a restart takes longer and old files of the journal stay on the disk. The log of the node has the error.
+            summary: "{{ $labels.pod }} has not taken a snapshot for an hour"
+            description: Without snapshots, restarts take longer and old journal files are not deleted. See the node's log for the error.
         - alert: BourseReaderStopped
           expr: |-
             (
@@ -410,8 +410,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.pod }} no longer follows the exchange"
-            description: 'Its users see old data. The log has the reason. After a restart, it continues from its newest snapshot.'
+            summary: "{{ $labels.pod }} has stopped reading the exchange's outputs"
+            description: Its users are seeing stale data. See the log for the cause. After a restart, it resumes from its latest snapshot.
         - alert: BourseQueryModelLags
           expr: bourse_gateway_model_applied < bourse_gateway_entry_applied offset 30s
           for: 1m
@@ -427,7 +427,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.pod }} has disconnected FIX clients, because it cannot store their sessions"
-            description: 'The log names the user and the cause. Sessions need less memory in the exchange with fewer open orders. No report is lost, and the other gateways go on. Clients continue when they log on again.'
+            description: See the log for the user and the cause. Sessions with fewer open orders use less memory in the exchange. No reports are lost and other gateways are unaffected. Clients resume when they log on again.
         - alert: BourseNoRecentBackup
           expr: |-
             time() - (kube_cronjob_status_last_successful_time{cronjob="bourse-backup"}
@@ -436,24 +436,24 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "no backup was made and verified for more than a day"
-            description: 'Read the log of the last job of bourse-backup, and make a backup by hand as k8s/README.md shows.'
+            summary: there has been no verified backup for more than a day
+            description: Check the log of the latest bourse-backup job, and take a manual backup as described in k8s/README.md.
         - alert: BourseStoreReplaced
           expr: max by (namespace, store) (bourse_gateway_store_mismatch) == 1
           for: 1m
           labels:
             severity: critical
           annotations:
-            summary: "the store {{ $labels.store }} is empty, foreign or an old copy, and the next start of a gateway will fail"
-            description: 'Trading goes on. The log of a gateway says what it has found. Put the right store back, or accept this one with gateway.accept.'
+            summary: "the {{ $labels.store }} store is empty, outdated or from another exchange, so the next gateway startup will fail"
+            description: Trading continues. See the gateway log for details. Restore the correct store, or accept this one with gateway.accept.
         - alert: BourseChatAndNewsNotStored
           expr: max by (namespace) (bourse_web_storing) == 0
           for: 10m
           labels:
             severity: warning
           annotations:
-            summary: "chat and news do not reach PostgreSQL, so a backup lacks the newest"
-            description: 'Check PostgreSQL and the log of a web pod. Chat and news go on, and their copy catches up by itself.'
+            summary: chat and news are not being written to PostgreSQL, so backups will miss the latest items
+            description: Check PostgreSQL and the web pod logs. Chat and news keep working, and the database catches up automatically.
         - alert: BourseRecordsIncomplete
           expr: |-
             max by (namespace, model) (bourse_reader_stopped{model=~"reporting|history"}) > 0
@@ -461,8 +461,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.model }} has stopped to record the exchange"
-            description: 'It waits for an output that no archive has, or its store is that of another exchange. /health/ready gives the reason and the way on. See "A reader has fallen behind" in docs/operate/backup.md.'
+            summary: "{{ $labels.model }} has stopped recording the exchange"
+            description: It is waiting for an output that is not in any archive, or its store belongs to another exchange. Check /health/ready for the cause and the fix. See docs/operate/backup.md#a-reader-has-fallen-behind.
         - alert: BourseOutputsMissed
           expr: |-
             max by (namespace) (delta(bourse_reader_outputs_missed{model=~"reporting|history"}[1h])) > 0
@@ -472,8 +472,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "records or the analysis have a new gap"
-            description: 'No node and no archive had some outputs. Give the nodes an archive, so that it does not happen again. See "A reader has fallen behind" in docs/operate/backup.md.'
+            summary: there is a new gap in the records or the signal pipeline
+            description: Some outputs were not available from any node or archive. Configure an archive on the nodes to prevent this. See docs/operate/backup.md#a-reader-has-fallen-behind.
         - alert: BourseReconciliationDiffers
           expr: |-
             max by (namespace) (bourse_reporting_reconciliation_differences) > 0
@@ -482,7 +482,7 @@ spec:
             severity: critical
           annotations:
             summary: "the reports disagree with the exchange"
-            description: 'The exchange is right. "bourse report reconciliation" lists the accounts. After an accepted gap, they differ for seven days. Otherwise somebody has changed the tables: drop the schema reporting, and it is built again from the archive.'
+            description: The exchange is authoritative. Run 'bourse report reconciliation' to list the accounts. After an accepted gap, differences are expected for seven days. Otherwise, someone has modified the tables. Drop the reporting schema to rebuild it from the archive.
         - alert: BourseReconciliationOverdue
           expr: |-
             max by (namespace) (bourse_reporting_reconciliation_overdue_seconds) > 1800
@@ -491,7 +491,7 @@ spec:
             severity: warning
           annotations:
             summary: "the reports are not being reconciled"
-            description: 'The log of the process that writes the reports has the reason. Usually the reports are behind the newest snapshot of the exchange.'
+            description: Check the log of the process that writes the reports. The usual cause is that the reports are behind the exchange's latest snapshot.
         - alert: BourseReportsBehind
           expr: |-
             max by (namespace) (bourse_reporting_lag_seconds) > 60
@@ -500,5 +500,5 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "reports do not have the newest trades"
-            description: 'Trading goes on, and the exchange keeps the outputs. Check PostgreSQL first. /health/ready of the pods of reporting gives the reason. The reports then catch up.'
+            summary: the reports are missing the latest trades
+            description: Trading continues and the exchange retains the outputs, so the reports will catch up. Check PostgreSQL first, then /health/ready on the reporting pods.

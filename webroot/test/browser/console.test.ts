@@ -203,7 +203,7 @@ describe('the console', () => {
     });
     await expect(capacities).toContainText((idsPerSecond + 1).toLocaleString('en-US'));
     await query(history, 'SELECT nothing FROM trades');
-    await expect(history.getByRole('alert')).toContainText('read-only');
+    await expect(history.getByRole('alert')).toContainText('nothing');
     await query(history, "SELECT 'a' AS name, 1234.5 AS amount");
     await expect(history.locator('tbody tr')).toHaveText(/a\s*1,234.5/);
     await expectSound(page, '[data-panel]');

@@ -68,7 +68,11 @@ final class UpgradeScenario implements TestEnvironment {
         // This build reproduces the node's recorded history, but differs from the leader on all later commands.
         long applied = metric(run, run.leader(), COMMANDS);
         CoreBuild.Change change = CoreBuild.halfFees("numbering.commandNumber > " + applied);
-        refused(run, node, CoreBuild.changed(folder.resolve("changed-future"), change), "checksum does not match the journal");
+        refused(
+                run,
+                node,
+                CoreBuild.changed(folder.resolve("changed-future"), change),
+                "checksum does not match the journal");
         start(run, node, later);
     }
 

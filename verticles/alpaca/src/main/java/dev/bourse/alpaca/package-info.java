@@ -1,4 +1,4 @@
-/** The dialect that is compatible with Alpaca's APIs for trading stocks and for their market data. */
+/** The Alpaca dialect, which is compatible with Alpaca's stock trading and market data APIs. */
 @NullMarked
 package dev.bourse.alpaca;
 

@@ -1,4 +1,4 @@
-/** The dialect that is compatible with Binance's spot API. */
+/** The Binance dialect, which is compatible with Binance's spot API. */
 @NullMarked
 package dev.bourse.binance;
 

@@ -94,9 +94,7 @@ public final class ClassificationGroup implements Group {
                     RedisLink.open(node.vertx(), address, REDIS_TIMEOUT, opened -> Future.succeededFuture()));
             PayloadFolder folder = new PayloadFolder(node.vertx(), registryOptions.folder());
             Counter restarts = node.telemetry()
-                    .counter(
-                            "classification.python.restarts",
-                            "Python processes restarted after they exited or hung");
+                    .counter("classification.python.restarts", "Python processes restarted after they exited or hung");
             EngineLoader factories = loader.get();
             ScanDeployer.register(
                     node.vertx(),

@@ -34,9 +34,11 @@ final class ClassificationMetrics {
         this.telemetry = telemetry;
         states = telemetry.counter("classification.states", "States classified");
         signals = telemetry.counter("classification.signals", "Signals sent");
-        unknown = telemetry.counter("classification.states.unknown", "States dropped because the instrument is unknown");
+        unknown =
+                telemetry.counter("classification.states.unknown", "States dropped because the instrument is unknown");
         repeated = telemetry.counter(
-                "classification.signals.known", "Duplicate signals suppressed because a previous owner had already sent them");
+                "classification.signals.known",
+                "Duplicate signals suppressed because a previous owner had already sent them");
         checkpoints = telemetry.counter("classification.checkpoints", "Stored checkpoints");
         fresh = telemetry.counter(
                 "classification.engines.fresh", "Engines that started on a partition without their previous classes");
@@ -133,7 +135,8 @@ final class ClassificationMetrics {
     void logLost(int partition, long known, long after) {
         lostLogs.increment();
         LOG.error(
-                "classification: partition {}: every replica of the signal log was lost. Readers" + " cannot catch up on its signals. The last known batch is {}, the next batch is {}",
+                "classification: partition {}: every replica of the signal log was lost. Readers"
+                        + " cannot catch up on its signals. The last known batch is {}, the next batch is {}",
                 partition,
                 known,
                 after + 1);

@@ -169,7 +169,8 @@ final class ClassificationVerticle extends VerticleBase {
         return checkpointer
                 .handOver()
                 .onFailure(failure -> LOG.warn(
-                        "classification: partition {}: cannot store the final" + " checkpoint, so the next owner will use an older one: {}",
+                        "classification: partition {}: cannot store the final"
+                                + " checkpoint, so the next owner will use an older one: {}",
                         number,
                         failure.toString()))
                 .transform(stored -> halt());

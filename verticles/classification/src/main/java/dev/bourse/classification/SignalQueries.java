@@ -61,7 +61,8 @@ final class SignalQueries {
                         .flatMap(batch -> batch.signals().stream())
                         .toList()))
                 .onFailure(failure -> LOG.warn(
-                        "classification: partition {}: cannot read the" + " previous owners' signals, so queries will omit them",
+                        "classification: partition {}: cannot read the"
+                                + " previous owners' signals, so queries will omit them",
                         partition,
                         failure));
         cacheWriter.ifPresent(writer -> earlier.otherwise(List.of()).onSuccess(cache::addEarlier));

@@ -1,6 +1,6 @@
 /**
- * Classifies states by engines and answers queries for recent signals. State batches flow in. If the class of an
- * instrument changes, a signal flows out.
+ * The classification group. It runs engines over incoming state batches and emits a signal whenever an instrument
+ * changes class. It also serves queries for recent signals.
  */
 @NullMarked
 package dev.bourse.classification;

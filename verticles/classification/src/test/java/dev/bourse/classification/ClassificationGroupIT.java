@@ -186,7 +186,8 @@ class ClassificationGroupIT {
     void theStartFailsIfTheStatesLackTheLookbackOfAnEngine() {
         assertThatThrownBy(() -> deploy("classification.engines", "range", "state.lookbacks", "30,50"))
                 .isInstanceOf(StartFailure.class)
-                .hasMessage("engine 'range' requires lookback 20, but only [30, 50] are computed. Add" + " it to state.lookbacks");
+                .hasMessage("engine 'range' requires lookback 20, but only [30, 50] are computed. Add"
+                        + " it to state.lookbacks");
     }
 
     @Test

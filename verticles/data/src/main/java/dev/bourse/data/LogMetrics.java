@@ -57,7 +57,8 @@ final class LogMetrics {
     void lost(int partition, long known, long after) {
         lost.increment();
         LOG.error(
-                "partition {}: every replica of the log was lost, ticks" + " after batch {} are missing, continuing with batch {}",
+                "partition {}: every replica of the log was lost, ticks"
+                        + " after batch {} are missing, continuing with batch {}",
                 partition,
                 known,
                 after + 1);

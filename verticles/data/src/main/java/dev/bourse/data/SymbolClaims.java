@@ -66,7 +66,8 @@ final class SymbolClaims {
         boolean wins = holderRank < 0 || (rank >= 0 && rank < holderRank);
         if (holderRank >= 0 && warned.size() < MAX_WARNINGS && warned.add(instrument)) {
             LOG.warn(
-                    "feeds {} and {} both provide {}." + " Using only the ticks from {}, because it is listed first in data.feed",
+                    "feeds {} and {} both provide {}."
+                            + " Using only the ticks from {}, because it is listed first in data.feed",
                     holder,
                     feed.name(),
                     symbol(instrument),

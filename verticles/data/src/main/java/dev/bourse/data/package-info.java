@@ -1,7 +1,6 @@
 /**
- * The data group reads ticks from feeds and sends them in numbered batches, for the partitions that this process owns.
- * Ticks come in from vendors, files, the exchange or a generator. Batches go out at the event bus addresses
- * {@code ticks.P}.
+ * The data group reads ticks from vendors, files, the exchange or a generator. For each partition P that this process
+ * owns, it sends numbered batches to the event bus address {@code ticks.P}.
  */
 @NullMarked
 package dev.bourse.data;

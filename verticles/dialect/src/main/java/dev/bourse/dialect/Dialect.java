@@ -13,78 +13,79 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * An API that is compatible with that of another venue. An implementation names itself in its module's
- * {@code META-INF/services}, and is then offered by gateways, the sandbox and the crash test. It has no state.
+ * Emulates another venue's API. Register an implementation in its module's {@code META-INF/services} to make it
+ * available to gateways, the sandbox and the crash test. Implementations must be stateless.
  */
 public interface Dialect {
     /**
-     * The API with its options.
+     * A configured API.
      *
-     * @param enabled whether a gateway offers it
-     * @param sandbox whether it is that of a sandbox, which trusts the headers of its front
-     * @param routes creates the router that serves it, on the venue's context
+     * @param enabled whether the gateway serves it
+     * @param sandbox whether it runs in a sandbox, where it trusts the headers set by the sandbox's proxy
+     * @param routes creates the API's router, on the venue's context
      */
     record Api(boolean enabled, boolean sandbox, HostPort address, Function<TradingVenue, Router> routes) {}
 
     /**
-     * Where a sandbox may be more lenient than the real venue.
+     * The ways in which a sandbox may be more lenient than the real venue.
      *
-     * @param rateLimits whether it has the venue's rate limits, or far higher ones
-     * @param listenKeys whether it still issues the listen keys that the venue has removed
+     * @param rateLimits true to enforce the venue's rate limits, false for much higher ones
+     * @param listenKeys whether to issue listen keys, which the venue no longer supports
      */
     record SandboxRules(boolean rateLimits, boolean listenKeys) {
-        /** As at the real venue. */
+        /** Matches the real venue. */
         public static final SandboxRules STRICT = new SandboxRules(/* rateLimits= */ true, /* listenKeys= */ false);
     }
 
     /**
-     * What the clients of a US stock broker expect of a sandbox: a margin account without commissions, and stocks.
+     * The sandbox setup that a US stockbroker's clients expect: stocks and a commission-free margin account.
      *
-     * @param dollars the cash of a new account
-     * @param stocks those that a sandbox adds to its usual instruments
+     * @param dollars a new account's cash balance
+     * @param stocks the stocks to list in addition to the default instruments
      */
     record Brokerage(BigDecimal dollars, List<Stock> stocks) {
 
-        /** @param volatility the deviation of the price's change in a minute, in basis points */
+        /** @param volatility the standard deviation of one-minute returns, in basis points */
         public record Stock(String symbol, String name, String sector, BigDecimal price, int volatility) {}
     }
 
-    /** One word in lower case, with which its settings and metrics begin. */
+    /** A single lowercase word that prefixes the dialect's settings and metrics. */
     String name();
 
-    /** Reads all its settings. An invalid value becomes a fault of the settings. */
+    /** Configures the API from the settings, and reports invalid values to {@code settings}. */
     Api api(Settings settings);
 
-    /** The API as a sandbox offers it, on a free port of loopback. */
+    /** Configures the API for a sandbox, on a free loopback port. */
     Api sandboxApi(SandboxRules rules);
 
-    /** The servers of the real venue, which speak TLS. In a sealed network, they all lead to the sandbox. */
+    /** The real venue's TLS endpoints. In an isolated network, they all resolve to the sandbox. */
     List<HostPort> hosts();
 
-    /** The pairs that a sandbox lists unless it is given others. */
+    /** The pairs that a sandbox lists by default. */
     default List<JsonObject> usualPairs() {
         return List.of();
     }
 
     /**
-     * Reads the venue's own list of its pairs. Each pair has the fields of a scenario's instrument, but no price.
+     * Parses the venue's list of trading pairs. Each pair has the same fields as a scenario instrument, except the
+     * price.
      *
-     * @param answer a saved answer of the real venue
-     * @param wanted chooses among the symbols
-     * @param notes receives a reason and a name for each thing that is left out or not obeyed
-     * @return empty if the answer is not of this venue
+     * @param answer a saved response from the real venue
+     * @param wanted selects the symbols to include
+     * @param notes receives a reason and a name for everything that is skipped or not enforced
+     * @return empty if the response is not from this venue
      */
     default Optional<List<JsonObject>> readPairs(
             JsonObject answer, Predicate<String> wanted, BiConsumer<String, String> notes) {
         return Optional.empty();
     }
 
-    /** What a sandbox sets up when the first request of this API arrives, so that other clients see nothing of it. */
+    /** The setup that a sandbox applies on the first request to this API, so that other clients are unaffected. */
     default Optional<Brokerage> brokerage() {
         return Optional.empty();
     }
 
-    /** The id by which its clients know an order of the core. */
+    /** Converts a core order ID into the ID that this API's clients see. */
     String orderId(long coreId);
 
     /** How the sandbox parses this API's messages and formats injected faults. */

@@ -21,23 +21,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sandbox must know of an API that speaks JSON over REST and WebSockets: what its messages mean, and the
- * errors by which it shows each fault. No input makes a method fail.
+ * Tells the sandbox how to interpret a JSON API's REST and WebSocket messages, and which error represents each injected
+ * fault. Methods must not throw, whatever the input.
  */
 public interface WireFormat {
-    /** An error as REST sends it. */
+    /** A REST error response. */
     record ErrorAnswer(int status, String mediaType, JsonObject body) {}
 
-    /** Whether a normalised path is one of this API, which shares its port with the others. */
+    /** Whether a normalized path belongs to this API. All APIs share one port. */
     boolean serves(String path);
 
-    /** The protocol of its REST calls. */
+    /** The protocol that identifies this API's REST requests. */
     ClientProtocol rest();
 
     /** The protocol of the WebSocket at a path. */
     ClientProtocol socket(String path, @Nullable String query);
 
-    /** The frames of the WebSocket that a handshake opens. */
+    /** The frame codec for the WebSocket that this handshake opens. */
     default FrameCodec frames(HttpServerRequest handshake) {
         return FrameCodec.TEXT;
     }
@@ -45,36 +45,36 @@ public interface WireFormat {
     /** The API key in the headers of a request, or empty. */
     String key(MultiMap headers);
 
-    /** What a REST call asks for. */
+    /** Parses a REST request. */
     ParsedRequest restRequest(HttpServerRequest request, Buffer body);
 
-    /** Empty for a message that gets no answer of its own. */
+    /** Parses a WebSocket request. Returns empty if the message has no individual response. */
     Optional<ParsedRequest> socketRequest(JsonObject message);
 
-    /** The API key in a message that is no such request, or empty. The connection then belongs to its trader. */
+    /** The API key in a login message, or an empty string. The connection is then attributed to that key's trader. */
     default String loginKey(JsonObject message) {
         return "";
     }
 
-    /** The order that the result of a call is about, or empty. */
+    /** The ID of the order that a result refers to, or an empty string. */
     String orderId(JsonObject result);
 
-    /** Empty for a message that is no answer. */
+    /** Parses a WebSocket response. Returns empty if the message is not a response. */
     Optional<VenueAnswer> socketAnswer(JsonObject message);
 
     /**
-     * Names what the API lacks, if that is the reason for an error.
+     * Returns the unsupported feature that caused an error, if any.
      *
-     * @param call the HTTP method and the path, or the name of a request on a WebSocket
+     * @param call the HTTP method and path, or the name of a WebSocket request
      */
     Optional<String> unsupported(String call, JsonObject error);
 
-    /** The key of the requests without one, if an answer tells it. It is the empty text after a logout. */
+    /** The default API key for later requests, if this response sets one. It is an empty string after a logout. */
     default Optional<String> sessionKey(JsonObject answer) {
         return Optional.empty();
     }
 
-    /** The key to a private stream that an answer issues. */
+    /** The private stream key issued by a response, if any. */
     default Optional<String> issuedKey(VenueAnswer answer) {
         return Optional.empty();
     }
@@ -84,31 +84,31 @@ public interface WireFormat {
         return "";
     }
 
-    /** The field that has the result in an answer on a WebSocket. */
+    /** The name of the result field in a WebSocket response. */
     String resultField();
 
-    /** Reads a message that is not an answer. */
+    /** Parses a message that the server pushed. */
     StreamMessage pushed(ClientProtocol protocol, JsonObject message, String text);
 
-    /** The answer by which REST shows a fault. */
+    /** Builds the REST error response for a fault. */
     ErrorAnswer restError(VenueError error);
 
-    /** The same on a WebSocket, for the request with an id. */
+    /** Builds the WebSocket error response for a fault, addressed to the request with this ID. */
     JsonObject socketError(@Nullable Object id, VenueError error, Duration retryAfter);
 
     /** The message that a WebSocket at this path sends before the venue closes it. */
     Optional<JsonObject> shutdownNotice(String path);
 
-    /** The text of an answer without the parts that differ each time. */
+    /** Strips the parts of a response that change on every request. */
     String content(String text);
 
-    /** Rewrites the answer to a time query as if the venue's clock were behind by {@code lag}. */
+    /** Rewrites a server time response as if the venue's clock were behind by {@code lag}. */
     String setBack(String text, Duration lag);
 
-    /** Rewrites a list of orders so that it lacks one. Empty if it does not have that order. */
+    /** Removes an order from an order list response. Returns empty if the list does not contain it. */
     Optional<String> without(String text, String orderId);
 
-    /** What an answer with an HTTP status says about its request. */
+    /** Determines a request's outcome from the HTTP status and response body. */
     default VenueAnswer answer(int status, String text) {
         Outcome outcome =
                 status < 400 ? Outcome.ACCEPTED : status < 500 || status == 503 ? Outcome.REFUSED : Outcome.UNKNOWN;
@@ -151,12 +151,12 @@ public interface WireFormat {
         return fields.getValue(name) instanceof JsonObject object ? object : new JsonObject();
     }
 
-    /** 0 for a text that is no number. */
+    /** Parses a number, or returns 0 if the string is not a number. */
     static long number(@Nullable String text) {
         return text != null && text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    /** Rounded up, so that a client that waits for them is not refused again. */
+    /** Rounds up to whole seconds, so that a client that waits this long is not rejected again. */
     static long wholeSeconds(Duration duration) {
         return Math.ceilDiv(duration.toNanos(), Duration.ofSeconds(1).toNanos());
     }

@@ -1,6 +1,6 @@
 /**
- * The interface for dialects, which are APIs that are compatible with those of other venues. A dialect implements
- * {@link dev.bourse.dialect.Dialect}, and gets a {@link dev.bourse.dialect.TradingVenue} to trade on.
+ * The extension API for dialects, which emulate other venues' APIs. A dialect implements {@link
+ * dev.bourse.dialect.Dialect} and trades through a {@link dev.bourse.dialect.TradingVenue}.
  */
 @NullMarked
 package dev.bourse.dialect;

@@ -1,6 +1,6 @@
 /**
- * The FIX gateway as a group. It adds a port to a gateway, whose users, rights, limits and connection to the exchange
- * it uses. Orders and requests flow in, execution reports and market data flow out.
+ * The FIX gateway group, which accepts orders and requests and sends execution reports and market data. It reuses the
+ * gateway's users, permissions, limits and exchange connection.
  */
 @NullMarked
 package dev.bourse.fix;

@@ -152,7 +152,8 @@ public record GatewayOptions(
         if (tls.isEmpty() && !plain && !local) {
             settings.fault(
                     hostKey,
-                    "'" + host + "' is not a loopback address, so it requires gateway.tls-certificate and" + " gateway.tls-key, or gateway.plain=true behind a TLS-terminating proxy");
+                    "'" + host + "' is not a loopback address, so it requires gateway.tls-certificate and"
+                            + " gateway.tls-key, or gateway.plain=true behind a TLS-terminating proxy");
         }
         return tls;
     }

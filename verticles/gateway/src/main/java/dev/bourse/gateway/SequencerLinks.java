@@ -114,17 +114,13 @@ final class SequencerLinks {
                 "1 if the exchange has a leader that accepts commands",
                 () -> links.stream().allMatch(SequencerLink::isConnected) ? 1 : 0);
         telemetry.gauge(
-                "gateway.exchange.connections",
-                "connections to the exchange opened since startup",
-                link::connections);
+                "gateway.exchange.connections", "connections to the exchange opened since startup", link::connections);
         telemetry.gauge(
                 "gateway.exchange.reader.changes", "attempts to read the outputs from another node", link::changes);
         telemetry.gauge(
                 "gateway.outputs.missed", "outputs that were deleted before the gateway had read them", link::missed);
         telemetry.gauge(
-                "gateway.model.seeded",
-                "Times the model was initialized from the exchange's state",
-                link::timesSeeded);
+                "gateway.model.seeded", "Times the model was initialized from the exchange's state", link::timesSeeded);
     }
 
     private static ModelSnapshots noSnapshots() {

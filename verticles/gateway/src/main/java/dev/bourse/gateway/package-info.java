@@ -1,6 +1,6 @@
 /**
- * The gateway: the API of the exchange for people and programs. Requests of HTTP and WebSocket clients flow in,
- * commands to the exchange flow out. The exchange's answers and outputs flow back to the clients.
+ * The gateway, which is the exchange's public API. It turns HTTP and WebSocket requests into exchange commands, and
+ * returns responses and events to clients.
  */
 @NullMarked
 package dev.bourse.gateway;

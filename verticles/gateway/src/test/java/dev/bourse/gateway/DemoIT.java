@@ -89,7 +89,8 @@ class DemoIT {
                             .json()
                             .getMap())
                     .containsEntry("code", "demo-closed")
-                    .containsEntry("detail", "Demo accounts are only available to clients on the same machine as the server");
+                    .containsEntry(
+                            "detail", "Demo accounts are only available to clients on the same machine as the server");
             Answer last = demo(gateway, Map.of());
             for (int more = 0; more < 10; more++) {
                 last = demo(gateway, Map.of());

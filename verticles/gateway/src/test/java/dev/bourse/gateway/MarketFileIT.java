@@ -101,7 +101,8 @@ class MarketFileIT {
         expect(200, gateway.call("PUT", "/v1/instruments/KEPT/limits", operator, JsonObject.of("maxPosition", "9")));
 
         assertThat(apply(file("KEPT", "makerFeeBps: 6, takerFeeBps: 10")).notes())
-                .contains("market.yaml:5: instrument KEPT: takerFeeBps remains 8, because an operator" + " set it. The file specifies 10");
+                .contains("market.yaml:5: instrument KEPT: takerFeeBps remains 8, because an operator"
+                        + " set it. The file specifies 10");
         assertThat(rules("KEPT")).contains("\"makerFeeBps\":6,\"takerFeeBps\":8", "\"maxPosition\":\"9\"");
 
         apply(file("KEPT", "takerFeeBps: 12"));

@@ -504,7 +504,8 @@ class SecondOperatorIT {
                 .isEqualTo("100");
 
         expect(200, ben.call("PUT", limits, JsonObject.of("maxPosition", "0")));
-        assertThat(ben.approve(raise).json().getString("detail")).contains("facts changed from", "\"maxPosition\":\"0\"");
+        assertThat(ben.approve(raise).json().getString("detail"))
+                .contains("facts changed from", "\"maxPosition\":\"0\"");
         expect(200, anna.call("PUT", "/v1/instruments/FACT/phase", JsonObject.of("phase", "halted")));
         approved(
                 "POST",

@@ -39,7 +39,8 @@ final class RecentAnswers<Q, A> {
         long now = clock.monotonicMillis();
         if (known == null || known.value().failed() || Math.abs(now - known.millis()) > VALID_MILLIS) {
             if (open == MAX_OPEN) {
-                return Future.failedFuture("the history service is already handling " + MAX_OPEN + " requests of this type");
+                return Future.failedFuture(
+                        "the history service is already handling " + MAX_OPEN + " requests of this type");
             }
             open++;
             answers.remove(query);

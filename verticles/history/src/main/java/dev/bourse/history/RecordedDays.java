@@ -51,7 +51,8 @@ final class RecordedDays implements BatchRows.Filter {
         if (!loading) {
             loading = true;
             vertx.executeBlocking(() -> load(block))
-                    .onFailure(failure -> LOG.warn("history: cannot list the recorded days of {}, retrying", table, failure))
+                    .onFailure(failure ->
+                            LOG.warn("history: cannot list the recorded days of {}, retrying", table, failure))
                     .onComplete(done -> loading = false);
         }
         return false;

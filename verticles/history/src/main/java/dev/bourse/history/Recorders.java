@@ -50,7 +50,8 @@ final class Recorders {
         try {
             lock = Optional.of(FolderLock.acquire(PrivateFiles.folder(history.path())));
         } catch (FolderLock.InUse used) {
-            throw new StartFailure("history.folder: " + used.getMessage() + ". Stop it, or use another directory", used);
+            throw new StartFailure(
+                    "history.folder: " + used.getMessage() + ". Stop it, or use another directory", used);
         }
         if (options.exchange()) {
             FollowedOutputs.Source outputs = exchange.get();

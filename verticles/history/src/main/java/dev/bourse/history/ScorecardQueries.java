@@ -64,7 +64,8 @@ final class ScorecardQueries {
         }
         awaited.onComplete(waited -> {
             if (update.failed()) {
-                request.fail(FAILED, "The scorecard could not be computed. See the history service's log for the cause");
+                request.fail(
+                        FAILED, "The scorecard could not be computed. See the history service's log for the cause");
             } else {
                 request.reply(document(request.body()).json());
             }

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
         name = "sql",
         description = {
             "Queries the history of ticks, bars, signals, trades and books.",
-            "The tables are ticks, quotes, splits, bars, signals, trades and books." + " Each has day and time columns. Example:",
+            "The tables are ticks, quotes, splits, bars, signals, trades and books."
+                    + " Each has day and time columns. Example:",
             "  ./bourse sql \"SELECT symbol, sum(volume) FROM bars WHERE day = current_date GROUP BY symbol\""
         })
 public final class SqlCommand implements Callable<Integer> {
@@ -47,7 +48,10 @@ public final class SqlCommand implements Callable<Integer> {
     @Option(names = "--folder", paramLabel = "FOLDER", description = "History directory (default: data/history).")
     private Path folder = Path.of("data", "history");
 
-    @Option(names = "--rows", paramLabel = "N", description = "Maximum rows in table output (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rows",
+            paramLabel = "N",
+            description = "Maximum rows in table output (default: ${DEFAULT-VALUE}).")
     private long rows = 1_000;
 
     @Override

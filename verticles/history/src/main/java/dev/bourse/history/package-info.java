@@ -1,6 +1,6 @@
 /**
- * Keeps the market's past in Parquet files, one folder for each day. Ticks, trades and signals flow in, the answers to
- * queries flow out.
+ * The history group. It records ticks, trades and signals in Parquet files, with one directory per day, and serves
+ * queries over them.
  */
 @NullMarked
 package dev.bourse.history;

@@ -140,7 +140,9 @@ final class MarketDataServer {
         streamEndpoint = new StreamEndpoint(sessions, lookup, entitlements, clock);
         telemetry.gauge("marketdata.requests.refused", "requests rejected by the rate limit", rateLimits::refused);
         telemetry.gauge(
-                "marketdata.conflated", "Order book and candle updates skipped for slow clients", sessions::conflations);
+                "marketdata.conflated",
+                "Order book and candle updates skipped for slow clients",
+                sessions::conflations);
     }
 
     /** Changes the limit of requests per second of each party. Thread-safe. */

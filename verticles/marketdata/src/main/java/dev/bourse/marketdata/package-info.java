@@ -1,6 +1,6 @@
 /**
- * The market data group. Numbered outputs of the exchange flow in. Order books, trades, candles and statistics flow out
- * by REST, WebSocket and multicast.
+ * The market data group. It consumes the exchange's outputs and publishes order books, trades, candles and statistics
+ * over REST, WebSocket and multicast.
  */
 @NullMarked
 package dev.bourse.marketdata;

@@ -92,7 +92,8 @@ final class PeriodicReconciliation {
     private void take(Reconciliation.Result result) {
         if (!result.table().rows().isEmpty()) {
             LOG.error(
-                    "{} balances differ between the reports and the exchange after output {}." + " 'bourse report reconciliation' lists them",
+                    "{} balances differ between the reports and the exchange after output {}."
+                            + " 'bourse report reconciliation' lists them",
                     result.table().rows().size(),
                     result.output());
         }

@@ -89,14 +89,14 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
         if (!isCurrent(stored)) {
             throw new IllegalStateException("the reports are being reloaded");
         }
-        String both = "the database contains reports for " + stored.timelines().describe() + ", but the nodes are running "
-                + exchange.describe();
+        String both = "the database contains reports for " + stored.timelines().describe()
+                + ", but the nodes are running " + exchange.describe();
         switch (exchange.locate(stored.timelines(), stored.output())) {
             case Timelines.OnHistory _ -> start.stored = stored;
             case Timelines.Abandoned(long fork) -> {
                 writer.rewind(new Rewind(stored, fork, stateBefore(stored, fork)));
-                throw new IllegalStateException("a restore discarded outputs " + (fork + 1) + " to "
-                        + stored.output() + ", whose rows are being moved to the reporting.abandoned table");
+                throw new IllegalStateException("a restore discarded outputs " + (fork + 1) + " to " + stored.output()
+                        + ", whose rows are being moved to the reporting.abandoned table");
             }
             case Timelines.Later _ ->
                 throw new IllegalStateException(both + ". Start the nodes from the latest restore, or restore again");

@@ -1,7 +1,4 @@
-/**
- * Writes what the exchange has done to PostgreSQL, and answers with reports. Outputs flow in, rows and reports flow
- * out.
- */
+/** The reporting group. It stores the exchange's outputs as rows in PostgreSQL and serves reports from them. */
 @NullMarked
 package dev.bourse.reporting;
 

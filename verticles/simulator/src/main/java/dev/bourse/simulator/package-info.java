@@ -1,6 +1,6 @@
 /**
- * A market without people. A {@link dev.bourse.simulator.OrderFlow} reads the outputs of the core and writes commands,
- * like any trader. The {@link dev.bourse.simulator.SimulatedExchange} runs one in virtual time.
+ * The market simulator. An {@link dev.bourse.simulator.OrderFlow} reads the core's outputs and sends commands like any
+ * other trader, and {@link dev.bourse.simulator.SimulatedExchange} runs a flow in virtual time.
  */
 @NullMarked
 package dev.bourse.simulator;

@@ -1,7 +1,4 @@
-/**
- * Runs all groups of Bourse in one process, and has the tools for files and clusters. Settings flow in. A web page and
- * the output of the tools flow out.
- */
+/** Runs all verticle groups in one process, configured from a single set of settings. */
 @NullMarked
 package dev.bourse.standalone;
 

@@ -36,7 +36,10 @@ final class RewindHandler {
             inProgress = true;
             history.canRewindTo(applied).onComplete(possible -> decide(applied, possible), failure -> {
                 inProgress = false;
-                LOG.warn("state: partition {}: cannot read the checkpoints or log, delaying the rewind", partition, failure);
+                LOG.warn(
+                        "state: partition {}: cannot read the checkpoints or log, delaying the rewind",
+                        partition,
+                        failure);
             });
         }
         return true;

@@ -35,8 +35,7 @@ final class StateMetrics {
                     "state.ticks", "Ticks by outcome", "outcome", outcome.name().toLowerCase(Locale.ROOT));
         }
         unknown = telemetry.counter("state.ticks.unknown", "Ticks dropped because the instrument is unknown");
-        missing =
-                telemetry.counter("state.ticks.missing", "Missing ticks, detected from sequence gaps");
+        missing = telemetry.counter("state.ticks.missing", "Missing ticks, detected from sequence gaps");
         sent = telemetry.counter("state.sent", "States sent to classification");
         derivedDropped = telemetry.counter(
                 "state.derived.dropped", "Intervals that a partition dropped before the derived topics had used them");

@@ -1,6 +1,6 @@
 /**
- * Maintains the state of every instrument and answers queries for it. Tick batches flow in from the data group. State
- * batches flow out to classification and web.
+ * The state group, which maintains every instrument's state and serves queries about it. It receives tick batches from
+ * the data group, and sends state batches to the classification and web groups.
  */
 @NullMarked
 package dev.bourse.state;

@@ -47,7 +47,9 @@ class StateLossIT {
                                     .health()
                                     .readiness()
                                     .getOrDefault("state", Health.Status.up("there is no such check")),
-                            equalTo(Health.Status.down("the states in partitions [3] are incorrect, because every replica of some" + " ticks was lost")));
+                            equalTo(Health.Status.down(
+                                    "the states in partitions [3] are incorrect, because every replica of some"
+                                            + " ticks was lost")));
             assertThat(alone.telemetry().scrape()).contains("bourse_batches_lost_total{stage=\"ticks\"");
         }
     }

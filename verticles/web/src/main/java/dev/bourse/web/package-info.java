@@ -1,6 +1,6 @@
 /**
- * The web group. One process serves many browsers. States and signals of all partitions flow in from the cluster.
- * Frames flow out to each browser over SockJS, and answers over REST.
+ * The web group, in which each process serves many browsers. It receives states and signals from all partitions,
+ * streams frames to browsers over SockJS, and serves REST requests.
  */
 @NullMarked
 package dev.bourse.web;

@@ -38,7 +38,7 @@ class ScanIT {
             Browser browser = Browser.raw(vertx, web.port());
             browser.register();
             browser.request("view", view("x".repeat(501)), "long");
-            assertThat(browser.reply("long").getString("message")).startsWith("scan must be a text of up to 500");
+            assertThat(browser.reply("long").getString("message")).startsWith("scan must be a string of up to 500");
 
             browser.request("view", view("change > 20"), null);
             cluster.publish(11, 7, 12_345);

@@ -120,7 +120,8 @@ class RealRecordingsTest {
 
         assertThat(replayBitstamp(UsTrades.shared("orders/bitstamp-2026/orders.csv.gz"), trades))
                 .as("the recording lacks some deletions and changes of price")
-                .isEqualTo("Matching reproduced 281 of the venue's 284 trades. Replayed but not" + " scored: 2. Other trades: 1.");
+                .isEqualTo("Matching reproduced 281 of the venue's 284 trades. Replayed but not"
+                        + " scored: 2. Other trades: 1.");
     }
 
     /** Compares the trades that matching makes with their list, and returns the score. */

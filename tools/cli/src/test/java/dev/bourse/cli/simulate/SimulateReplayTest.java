@@ -47,7 +47,9 @@ class SimulateReplayTest {
         assertThat(result.resolve("report.txt"))
                 .content()
                 .contains(
-                        "For a score, name the list of trades too.", "No score, because", "Replayed but not scored: 1.");
+                        "For a score, name the list of trades too.",
+                        "No score, because",
+                        "Replayed but not scored: 1.");
     }
 
     @Test

@@ -190,7 +190,8 @@ public final class MarketDataCalls {
         for (String symbol : symbols) {
             if (!isSymbol(symbol)) {
                 throw AlpacaError.invalid("invalid symbol: " + symbol)
-                        .because("A symbol consists of up to 32 uppercase" + " letters, digits, dots, dashes and underscores");
+                        .because("A symbol consists of up to 32 uppercase"
+                                + " letters, digits, dots, dashes and underscores");
             }
         }
         return new TreeSet<>(symbols);

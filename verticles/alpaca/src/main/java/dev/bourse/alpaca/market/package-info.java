@@ -1,6 +1,6 @@
 /**
- * Alpaca's Market Data API for stocks. The public market, its corporate actions and its news flow in, and pages of REST
- * and the messages of streams flow out.
+ * Implements Alpaca's Market Data API for stocks. It serves public market data, corporate actions and news as paginated
+ * REST responses and stream messages.
  */
 @NullMarked
 package dev.bourse.alpaca.market;

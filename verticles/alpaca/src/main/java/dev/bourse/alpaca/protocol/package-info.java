@@ -1,4 +1,4 @@
-/** What all of Alpaca's calls share: keys, fields, errors, times, and the frames of WebSockets. */
+/** Types shared by all Alpaca endpoints: API keys, request fields, errors, timestamps and WebSocket frames. */
 @NullMarked
 package dev.bourse.alpaca.protocol;
 

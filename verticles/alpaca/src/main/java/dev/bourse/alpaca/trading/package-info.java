@@ -1,6 +1,6 @@
 /**
- * Alpaca's Trading API. Requests flow in, and become calls of the interface for dialects. The events of an account flow
- * into its {@code Blotter}, from which both the answers and the stream are written.
+ * Implements Alpaca's Trading API by translating requests into calls to the dialect API. Each account's events feed a
+ * {@code Blotter}, which backs both the REST responses and the update stream.
  */
 @NullMarked
 package dev.bourse.alpaca.trading;

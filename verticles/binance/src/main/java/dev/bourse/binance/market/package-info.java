@@ -1,6 +1,6 @@
 /**
- * Public market data in Binance's terms. The exchange's outputs come in, and books, trades, candles and tickers go out,
- * as answers and as streams.
+ * Serves public market data in Binance's format. It turns the exchange's outputs into order books, trades, candles and
+ * tickers, both as responses and as streams.
  */
 @NullMarked
 package dev.bourse.binance.market;

@@ -1,6 +1,6 @@
 /**
- * The vocabulary of Binance's spot API: its operations, parameters, numbers and errors. Texts of a request come in, and
- * checked values or Binance's errors go out.
+ * Defines the operations, parameters, number formats and errors of Binance's spot API. It parses request strings into
+ * validated values, or fails with the error that Binance would return.
  */
 @NullMarked
 package dev.bourse.binance.protocol;

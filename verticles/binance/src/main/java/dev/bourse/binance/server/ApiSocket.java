@@ -130,8 +130,7 @@ final class ApiSocket extends DialectSocket {
         }
         if (pending > MAX_PENDING) {
             throw Problem.of(
-                            ErrorCode.TOO_MANY_REQUESTS,
-                            MAX_PENDING + " requests are still pending on this connection")
+                            ErrorCode.TOO_MANY_REQUESTS, MAX_PENDING + " requests are still pending on this connection")
                     .retryAfter(1);
         }
         BinanceParameters parameters = BinanceParameters.ofJson(fields);

@@ -1,6 +1,6 @@
 /**
- * REST, the WebSocket API and the market streams. Requests are authenticated and counted here, and passed to their
- * operations. Everything runs on the gateway's context.
+ * Serves REST, the WebSocket API and the market streams. It authenticates and rate-limits each request, then dispatches
+ * it to its operation. Everything runs on the gateway's context.
  */
 @NullMarked
 package dev.bourse.binance.server;

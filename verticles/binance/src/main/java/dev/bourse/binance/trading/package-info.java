@@ -1,6 +1,6 @@
 /**
- * Orders and accounts in Binance's terms. Requests become calls of the gateway, and its read model becomes answers and
- * events.
+ * Presents orders and accounts in Binance's format. It translates requests into gateway calls, and builds responses and
+ * events from the gateway's read model.
  */
 @NullMarked
 package dev.bourse.binance.trading;

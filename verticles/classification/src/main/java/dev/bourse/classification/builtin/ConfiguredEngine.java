@@ -68,8 +68,8 @@ abstract class ConfiguredEngine<S> implements Engine {
     /** Checks that states with this layout have a lookback. */
     final void requireLookback(int lookback, StateLayout layout) {
         if (layout.column(lookback, LookbackField.MAXIMUM) < 0) {
-            throw new IllegalArgumentException("engine '" + id + "' requires lookback " + lookback
-                    + ", but only " + layout.lookbacks() + " are computed. Add it to state.lookbacks");
+            throw new IllegalArgumentException("engine '" + id + "' requires lookback " + lookback + ", but only "
+                    + layout.lookbacks() + " are computed. Add it to state.lookbacks");
         }
     }
 

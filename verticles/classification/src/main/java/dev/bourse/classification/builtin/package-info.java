@@ -1,4 +1,4 @@
-/** The engines that come with Bourse: range, crossover and reversion. Each is created from a text payload. */
+/** The built-in engines: range, crossover and reversion. Each is configured by a text payload. */
 @NullMarked
 package dev.bourse.classification.builtin;
 

@@ -1,4 +1,7 @@
-/** The classes and signals that a new owner of a partition must know, as bytes. No clocks, threads or frameworks. */
+/**
+ * Serializes the classes and signals that a partition's next owner needs after a failover. It uses no clocks, threads
+ * or frameworks.
+ */
 @NullMarked
 package dev.bourse.classification.checkpoint;
 

@@ -6,10 +6,11 @@ import dev.bourse.market.message.StateLayout;
 import java.util.List;
 
 /**
- * Puts instruments into classes by their states. An engine is immutable, and all partitions and their threads share it.
+ * Classifies instruments based on their states. An engine must be immutable, because all partitions and their threads
+ * share one instance.
  */
 public interface Engine {
-    /** The cost of an evaluation. It decides where the engine runs. */
+    /** How expensive an evaluation is, which determines the thread that the engine runs on. */
     enum Cost {
         /** Takes microseconds and never blocks. Runs on the event loop. */
         CHEAP,
@@ -17,27 +18,28 @@ public interface Engine {
         HEAVY
     }
 
-    /** The id of the engine, such as {@code range}. */
+    /** The engine ID, such as {@code range}. */
     String id();
 
-    /** The version in its payload. */
+    /** The version declared in the payload. */
     String version();
 
     /** The cost of an evaluation. */
     Cost cost();
 
-    /** The names of its classes. */
+    /** The class names. Other methods identify a class by its index in this list. */
     List<String> classes();
 
     /**
-     * The normal class as an index into {@link #classes}, or {@link RuleResult#NONE}. The first class of an instrument
-     * gives a signal unless it is this one.
+     * The neutral class as an index into {@link #classes}, or {@link RuleResult#NONE}. An instrument's first
+     * classification emits a signal unless it is this class.
      */
     int restingClass();
 
     /**
-     * Why an instrument enters a class, such as {@code "The price has passed {limit}"}. Each name in braces stands for
-     * the value of one of the {@linkplain Rule#inputs inputs}. Up to 200 characters count. Empty if there is no reason.
+     * A template that explains why an instrument entered a class, such as {@code "The price has passed {limit}"}, or an
+     * empty string. Each name in braces is replaced by the value of that {@linkplain Rule#inputs input}. Only the first
+     * 200 characters are used.
      */
     default String reason(int signalClass) {
         return "";
@@ -47,13 +49,13 @@ public interface Engine {
     void require(StateLayout layout);
 
     /**
-     * Whether a rule can read a {@linkplain StateField#isTimeAverage time average}. If no engine can, files are
-     * analysed faster, and the engines see no values in these columns.
+     * Whether any rule reads a {@linkplain StateField#isTimeAverage time average}. If no engine does, these columns are
+     * left empty, which speeds up file analysis.
      */
     default boolean readsTimeAverages() {
         return true;
     }
 
-    /** Creates the rule for an instrument. {@link #require} has accepted the layout before. */
+    /** Creates the rule for an instrument. The layout has already passed {@link #require}. */
     Rule rule(Instrument instrument, StateLayout layout);
 }

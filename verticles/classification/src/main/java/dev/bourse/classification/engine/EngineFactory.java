@@ -9,22 +9,23 @@ import java.lang.foreign.MemorySegment;
  * an engine, put a jar with its factory in the plugin directory.
  */
 public interface EngineFactory {
-    /** The id of the engines that this factory creates. */
+    /** The ID of the engines that this factory creates. */
     String id();
 
     /**
-     * Reads a payload of any size to its end. The engine keeps only the values that it needs, never the payload itself.
+     * Creates an engine by reading the whole payload. Payloads can be any size, so keep only the values that the engine
+     * needs.
      *
-     * @throws IllegalArgumentException with the line, the value and what is allowed
+     * @throws IllegalArgumentException if the payload is invalid. Include the line, the value and what was expected
      * @throws IOException if reading fails
      */
     Engine create(InputStream payload) throws IOException;
 
     /**
-     * Reads a payload that is mapped into memory. The processes of a machine share this memory. An engine with a large
-     * payload can override this method and keep the segment, so that it needs no memory of its own.
+     * Creates an engine from a memory-mapped payload, which all processes on the machine share. For a large payload,
+     * override this method and keep the segment to avoid copying it to the heap.
      *
-     * @throws IllegalArgumentException with the line, the value and what is allowed
+     * @throws IllegalArgumentException if the payload is invalid. Include the line, the value and what was expected
      * @throws IOException if reading fails
      */
     default Engine create(MemorySegment payload) throws IOException {

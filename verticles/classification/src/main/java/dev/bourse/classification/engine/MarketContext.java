@@ -2,7 +2,7 @@ package dev.bourse.classification.engine;
 
 import dev.bourse.market.calendar.DayPhase;
 
-/** What a {@link MarketEngine} sees besides the state of the instrument. Valid only during the evaluation. */
+/** The market data available to a {@link MarketEngine}. It is only valid during the current evaluation. */
 public interface MarketContext {
     /**
      * The state of another instrument, by its index in {@link MarketEngine#market}. All of its values are absent if the

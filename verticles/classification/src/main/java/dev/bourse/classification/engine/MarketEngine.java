@@ -3,8 +3,8 @@ package dev.bourse.classification.engine;
 import java.util.List;
 
 /**
- * An engine that also sees other instruments, such as an index, and the phase of the trading day. Its rules find them
- * in {@link StateView#market}. It must be in the registry, see {@code ./bourse engine}.
+ * An engine that also reads the trading phase and other instruments, such as an index. Its rules access them through
+ * {@link StateView#market}. It must be deployed to the registry with {@code ./bourse engine}.
  */
 public interface MarketEngine extends Engine {
     /** The symbols of the other instruments. */

@@ -17,14 +17,14 @@ public final class StateView {
     private int at;
     private @Nullable MarketContext market;
 
-    /** Shows the record that starts at {@code from} in the array. */
+    /** Points this view at the record that starts at index {@code from}. */
     public StateView show(long[] records, int from) {
         record = records;
         at = from;
         return this;
     }
 
-    /** Shows a record of a batch. The buffer must have at least the length of a record. */
+    /** Points this view at a record in a batch. The buffer must be large enough for one record. */
     public StateView show(StateBatch batch, int index, long[] buffer) {
         batch.copyRecord(index, buffer, 0);
         return show(buffer, 0);
@@ -40,7 +40,7 @@ public final class StateView {
         return record[at + column];
     }
 
-    /** The decimals of the values. They can be more than those of the instrument, and can change with each record. */
+    /** The decimal scale of the values. It can be finer than the instrument's, and can change between records. */
     public Scale scale(Instrument instrument) {
         return StateDecimals.scale(instrument, value(StateField.DECIMALS));
     }
@@ -51,7 +51,7 @@ public final class StateView {
         return this;
     }
 
-    /** What the engine sees besides this state. Only a {@link MarketEngine} may call this. */
+    /** The market context for this state. Only a {@link MarketEngine} may call this. */
     public MarketContext market() {
         return Objects.requireNonNull(market, "only a MarketEngine can access the market");
     }

@@ -1,6 +1,6 @@
 /**
- * The interfaces of engines. An engine is created from a payload and gives a rule for each instrument. The rule
- * evaluates the states of the instrument.
+ * The extension API for engines. An engine is created from a payload and provides one rule per instrument, which
+ * evaluates that instrument's states.
  */
 @NullMarked
 package dev.bourse.classification.engine;

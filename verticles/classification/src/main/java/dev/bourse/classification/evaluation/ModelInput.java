@@ -141,7 +141,9 @@ record ModelInput(String name, Optional<String> symbol, String column, Optional<
         }
         StateLayout needed = layout.withColumns(List.of(column));
         if (needed.equals(layout)) {
-            return "must be " + PHASE + ", an indicator with all parameters and a bar size such as rsi_14_5m, 1 to " + BarWindow.MAX_BARS + " bars such as bars_20_5m, or one of the state columns, " + names(new StateColumns(layout));
+            return "must be " + PHASE + ", an indicator with all parameters and a bar size such as rsi_14_5m, 1 to "
+                    + BarWindow.MAX_BARS + " bars such as bars_20_5m, or one of the state columns, "
+                    + names(new StateColumns(layout));
         }
         List<?> values = bars.isPresent() ? needed.indicators() : needed.lookbacks();
         return "needs the setting state." + (bars.isPresent() ? "indicators=" : "lookbacks=")

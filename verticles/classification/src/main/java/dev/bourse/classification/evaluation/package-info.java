@@ -1,6 +1,6 @@
 /**
- * Evaluates batches of states of any partition with one engine, which is a Java class or a trained model. States flow
- * in, results flow out. No clocks, threads or frameworks.
+ * Runs one engine, either a Java class or a trained model, over state batches from any partition and returns the
+ * results. It uses no clocks, threads or frameworks.
  */
 @NullMarked
 package dev.bourse.classification.evaluation;

@@ -1,4 +1,4 @@
-/** The log of results. Signals flow in from event loops, lines of a rotating file flow out. */
+/** The classification log. It receives signals from the event loops and writes them to a rotating file. */
 @NullMarked
 package dev.bourse.classification.log;
 

@@ -3,15 +3,15 @@ package dev.bourse.classification.model;
 import java.util.List;
 import java.util.Map;
 
-/** A trained model or a program that puts rows of numbers into classes. Safe for all threads. */
+/** A trained model or program that classifies rows of numbers. Implementations must be thread-safe. */
 public interface Model extends AutoCloseable {
-    /** The class of a row without a result. Its instrument stays in its class. */
+    /** Marks a row without a result. The instrument keeps its current class. */
     int NO_CLASS = -1;
 
-    /** The names of the inputs, in the order of the columns of a row. */
+    /** The input names, in column order. */
     List<String> inputs();
 
-    /** Whether the model is declared to work without an input. */
+    /** Whether the model can run when this input is missing. */
     default boolean isOptional(String input) {
         return false;
     }
@@ -29,7 +29,7 @@ public interface Model extends AutoCloseable {
     /** The names of the classes. */
     List<String> classes();
 
-    /** The texts that the author has stored in the file, by name. */
+    /** The metadata stored in the model file, by key. */
     Map<String, String> properties();
 
     /**
@@ -42,7 +42,7 @@ public interface Model extends AutoCloseable {
      */
     void classify(ModelRows rows, int[] classes, long[] strengths);
 
-    /** Frees the memory of the model. */
+    /** Frees the model's memory. */
     @Override
     void close();
 }

@@ -8,10 +8,10 @@ public interface ModelFormat {
     String name();
 
     /**
-     * Opens a model. Blocks until it is loaded.
+     * Opens a model, blocking until it is loaded.
      *
-     * @throws IllegalArgumentException if the file is no such model, or if it does not follow the conventions of
-     *     {@link Model}. The message says what is allowed
+     * @throws IllegalArgumentException if the file is not in this format or does not follow the {@link Model}
+     * conventions. The message explains what was expected
      */
     Model open(Path file);
 }

@@ -1,6 +1,6 @@
 /**
- * The interfaces of trained models, so that groups can use a model without knowing its file format. Rows of numbers
- * flow in, classes flow out.
+ * Interfaces that let other code use a trained model without depending on its file format. A model takes rows of
+ * numbers and returns a class for each row.
  */
 @NullMarked
 package dev.bourse.classification.model;

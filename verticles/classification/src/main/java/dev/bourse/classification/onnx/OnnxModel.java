@@ -153,8 +153,8 @@ final class OnnxModel implements Model {
                 default -> throw new IllegalStateException("the class output has more than one dimension");
             };
             if (found[row] < 0 || found[row] >= classes.size()) {
-                throw new IllegalStateException(
-                        "the model returned a class that is not in its 'classes' property, " + String.join(", ", classes));
+                throw new IllegalStateException("the model returned a class that is not in its 'classes' property, "
+                        + String.join(", ", classes));
             }
         }
     }

@@ -1,6 +1,6 @@
 /**
- * Runs models in the ONNX format, which scikit-learn, PyTorch and others export. Rows of numbers flow in, classes with
- * their scores flow out.
+ * Runs ONNX models, such as those exported by scikit-learn or PyTorch. It takes rows of numbers and returns classes
+ * with scores.
  */
 @NullMarked
 package dev.bourse.classification.onnx;

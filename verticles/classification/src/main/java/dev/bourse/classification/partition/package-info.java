@@ -1,6 +1,6 @@
 /**
- * The classes of one partition's instruments. States flow in, changes of class flow out. No clocks, threads or
- * frameworks.
+ * Tracks the current class of each instrument in a partition. It consumes states and emits class changes, without
+ * clocks, threads or frameworks.
  */
 @NullMarked
 package dev.bourse.classification.partition;

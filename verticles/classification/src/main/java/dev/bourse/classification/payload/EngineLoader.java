@@ -112,8 +112,8 @@ public final class EngineLoader {
         String checksum = HexFormat.of().formatHex(digest.digest());
         if (payload.sha256().isPresent()
                 && !checksum.equals(payload.sha256().get().toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("engine '" + id + "': " + payload.origin() + " has SHA-256 "
-                    + checksum + ", expected " + payload.sha256().get());
+            throw new IllegalArgumentException("engine '" + id + "': " + payload.origin() + " has SHA-256 " + checksum
+                    + ", expected " + payload.sha256().get());
         }
         return new Loaded(engine, checksum);
     }

@@ -1,4 +1,4 @@
-/** Loads engines. Payloads of any size flow in, and their checksums are checked. Engines flow out. */
+/** Loads engines from payloads of any size and verifies their checksums. */
 @NullMarked
 package dev.bourse.classification.payload;
 

@@ -73,9 +73,8 @@ public final class PythonModel implements Model {
      */
     public static PythonModel open(String engine, Path file, PythonOptions options, Runnable restarted) {
         if (!options.allowed()) {
-            throw new IllegalArgumentException(
-                    "this process does not run Python code from Redis. Start it with --" + PythonOptions.ALLOWED
-                            + "=true if you trust everyone with access to Redis");
+            throw new IllegalArgumentException("this process does not run Python code from Redis. Start it with --"
+                    + PythonOptions.ALLOWED + "=true if you trust everyone with access to Redis");
         }
         try {
             if (Files.size(file) > MAX_SOURCE_BYTES) {

@@ -1,6 +1,6 @@
 /**
- * Engines that are Python programs, each in a child process. States flow to it over a local socket, and classes flow
- * back. docs/reference/protocol/engine.md describes the messages.
+ * Runs each Python engine in a child process, sending states and receiving classes over a local socket. See
+ * docs/reference/protocol/engine.md for the protocol.
  */
 @NullMarked
 package dev.bourse.classification.python;

@@ -81,8 +81,9 @@ public final class EngineCommand implements Runnable {
         PythonOptions python = PythonOptions.from(settings).forOwnFile();
         Optional<RedisAddress> named = RedisAddress.fromCommand(settings);
         CommandSettings.requireValid(settings);
-        RedisAddress address = named.orElseThrow(() -> new StartFailure(
-                "redis.url: is not set. Set it to the cluster's Redis URL, or" + " run this command in the same directory as './bourse run'"));
+        RedisAddress address =
+                named.orElseThrow(() -> new StartFailure("redis.url: is not set. Set it to the cluster's Redis URL, or"
+                        + " run this command in the same directory as './bourse run'"));
         Logging.muteConnections();
         Vertx vertx = Vertx.vertx();
         RedisLink redis = RedisLink.open(vertx, address, TIMEOUT, opened -> Future.succeededFuture());
@@ -99,7 +100,8 @@ public final class EngineCommand implements Runnable {
     @Command(name = "put", description = "Deploys a scan, Python file, model or parameter file as a new version.")
     void put(
             @Parameters(paramLabel = "ID", description = "The engine ID.") String id,
-            @Parameters(paramLabel = "FILE", description = "The payload file, or a quoted scan expression.") String payload)
+            @Parameters(paramLabel = "FILE", description = "The payload file, or a quoted scan expression.")
+                    String payload)
             throws IOException {
         EngineRegistry.requireValidId(id);
         Optional<String> scan = PayloadLoader.scanOf(payload);

@@ -78,7 +78,8 @@ public final class EngineRegistry {
     /** @throws IllegalArgumentException if an engine cannot have this id */
     static void requireValidId(String id) {
         if (!id.matches("[a-z][a-z0-9-]{0,31}")) {
-            throw new IllegalArgumentException("the ID must be up to 32 lowercase letters, digits" + " and hyphens, starting with a letter, but is '" + id + "'");
+            throw new IllegalArgumentException("the ID must be up to 32 lowercase letters, digits"
+                    + " and hyphens, starting with a letter, but is '" + id + "'");
         }
     }
 
@@ -220,8 +221,9 @@ public final class EngineRegistry {
         if (!(failure instanceof ErrorType error && error.is("OOM"))) {
             return Future.failedFuture(failure);
         }
-        Future<T> full = Future.failedFuture(new IllegalStateException("Redis does not have enough memory for " + version + " ("
-                + version.bytes() + " bytes). Raise maxmemory or remove an engine. Nothing was changed"));
+        Future<T> full =
+                Future.failedFuture(new IllegalStateException("Redis does not have enough memory for " + version + " ("
+                        + version.bytes() + " bytes). Raise maxmemory or remove an engine. Nothing was changed"));
         return list().compose(entries -> isUsed(entries, version)
                 ? full
                 : call(Request.cmd(Command.UNLINK, key(version))).transform(freed -> full));

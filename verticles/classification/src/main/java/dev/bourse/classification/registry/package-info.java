@@ -1,6 +1,6 @@
 /**
- * The registry of engines in Redis. Payload files flow in from {@code ./bourse engine}. The processes that run an
- * engine read its payload into a folder, and load it from there.
+ * The engine registry in Redis. {@code ./bourse engine} uploads payload files, and each process that runs an engine
+ * downloads the payload to a local directory and loads it from there.
  */
 @NullMarked
 package dev.bourse.classification.registry;

@@ -1,6 +1,6 @@
 /**
- * Runs each engine of the registry in one process, and calls it from all others. States of any partition flow in,
- * results flow out.
+ * Hosts each registered engine in one process and lets the other processes call it remotely. It accepts states from any
+ * partition and returns the results.
  */
 @NullMarked
 package dev.bourse.classification.serving;

@@ -44,8 +44,7 @@ class OnnxFormatTest {
         Path file = LinearModel.write(folder.resolve("trend.onnx"), WEIGHTS, Map.of());
         assertThatThrownBy(() -> new OnnxFormat().open(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "the property 'classes' is missing, expected two or more comma-separated names");
+                .hasMessage("the property 'classes' is missing, expected two or more comma-separated names");
     }
 
     @Test

@@ -141,7 +141,8 @@ class ClassificationPartitionTest {
         List<Engine> engines = engines("reversion", "lookback 33\n");
         assertThatThrownBy(() ->
                         new ClassificationPartition(new Partitions(1), engines, any -> new EngineStatus(), LAYOUT))
-                .hasMessage("engine 'reversion' requires lookback 33, but only [20, 50] are computed." + " Add it to state.lookbacks");
+                .hasMessage("engine 'reversion' requires lookback 33, but only [20, 50] are computed."
+                        + " Add it to state.lookbacks");
     }
 
     @Test

@@ -1,6 +1,6 @@
 /**
- * Collects ticks into batches, with one batcher per partition. Ticks come in from feeds, batches with gap-free
- * sequences and watermarks go out. An {@link dev.bourse.data.batch.OverflowPolicy} applies if there is no room.
+ * Batches the ticks from feeds, with one batcher per partition. Batches carry gap-free sequence numbers and watermarks.
+ * An {@link dev.bourse.data.batch.OverflowPolicy} determines what happens when a partition's queue is full.
  */
 @NullMarked
 package dev.bourse.data.batch;

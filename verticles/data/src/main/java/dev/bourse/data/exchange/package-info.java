@@ -1,6 +1,5 @@
 /**
- * Converts trades of the exchange to ticks. Numbered outputs of the exchange come in, and one tick per match goes out.
- * The outputs also define the listed instruments.
+ * Converts the exchange's outputs into ticks, one per match. It also reads the listed instruments from those outputs.
  */
 @NullMarked
 package dev.bourse.data.exchange;

@@ -120,8 +120,8 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     protected long resume(Timelines ofExchange) {
         ExchangePosition after = seek.after();
         Timelines.Place place = ofExchange.locate(after.timelines(), after.output());
-        String both = "the signal pipeline has processed trades from " + after.timelines().describe() + ", but the nodes are running "
-                + ofExchange.describe();
+        String both = "the signal pipeline has processed trades from "
+                + after.timelines().describe() + ", but the nodes are running " + ofExchange.describe();
         if (place instanceof Timelines.Foreign) {
             throw new ExchangeReplacedException(both);
         }

@@ -7,21 +7,23 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * A source of ticks. To add one, write a class with a public constructor without arguments, and name it in
- * {@code META-INF/services/dev.bourse.data.feed.Feed}. All methods except {@link #report} and {@link #failure} are
- * called on the context of the data verticle. The order is {@link #configure}, {@link #start}, {@link #acquire} and
- * {@link #release} of partitions, {@link #stop}.
+ * A source of ticks. To add a feed, implement this interface with a public no-argument constructor and list the class
+ * in {@code META-INF/services/dev.bourse.data.feed.Feed}.
+ *
+ * <p>The lifecycle is {@link #configure}, {@link #start}, then {@link #acquire} and {@link #release} for each
+ * partition, and finally {@link #stop}. All methods except {@link #report} and {@link #failure} are called on the data
+ * verticle's context.
  */
 public interface Feed {
     /** Name of the feed in {@code data.feed}, metrics and logs. */
     String name();
 
-    /** Reads the settings below {@code data.NAME.} and reports their faults. Opens nothing. May be called again. */
+    /** Reads and validates the {@code data.NAME.*} settings. It may be called again, and must not open resources. */
     void configure(Settings settings);
 
     /**
-     * Whether the feed can wait for room without losing ticks or failing requests. Its ticks are never dropped or
-     * merged.
+     * Whether the feed can pause under backpressure without losing ticks or failing requests. If so, its ticks are
+     * never dropped or merged.
      */
     default boolean waits() {
         return false;
@@ -37,52 +39,51 @@ public interface Feed {
         return !needsInstruments();
     }
 
-    /** Whether the feed needs existing instruments, because it has no symbols of its own. */
+    /** Whether the feed relies on existing instruments instead of defining symbols itself. */
     default boolean needsInstruments() {
         return false;
     }
 
     /**
-     * Opens files or ports. Fails with {@link dev.bourse.platform.config.StartFailure} if the user has to solve the
-     * problem. Sends no ticks before the first partition is acquired.
+     * Opens files or ports. Fails with {@link dev.bourse.platform.config.StartFailure} for problems that the user must
+     * fix. The feed must not send ticks until it has acquired a partition.
      */
     Future<Void> start(FeedContext context);
 
     /**
-     * Sends the ticks of this partition from now on.
+     * Starts sending ticks for a partition.
      *
-     * @param after position of the previous owner, empty if there was none. Ticks up to it are not sent again
+     * @param after the previous owner's position, or empty if there was none. Do not resend ticks up to this position
      */
     Future<Void> acquire(int partition, Optional<FeedPosition> after);
 
-    /** Stops the ticks of this partition. Returns the position from which the next owner continues. */
+    /** Stops sending ticks for a partition, and returns the position from which the next owner resumes. */
     Future<FeedPosition> release(int partition);
 
     /**
-     * Position in the source after all ticks of this partition that were offered. A tick that is being offered is not
-     * included.
+     * The source position after the last tick offered for this partition, excluding an offer that is still in progress.
      */
     FeedPosition position(int partition);
 
     /**
-     * All ticks of this partition up to this position are in the log, or sent if there is no log. Called in the order
-     * of the positions while the partition is owned.
+     * Confirms that the partition's ticks up to this position have been logged, or sent if there is no log. Called in
+     * position order while this process owns the partition.
      */
     default void logged(int partition, FeedPosition upTo) {}
 
     /**
-     * Called after a release, when this process sends nothing more of the partition. Ticks that were accepted but not
-     * reported to {@link #logged} must be sent again.
+     * Called once this process has stopped sending for a released partition. Ticks that were accepted but not confirmed
+     * through {@link #logged} must be resent.
      */
     default void afterRelease(int partition) {}
 
-    /** A partition has room again. Offer the refused ticks again. */
+    /** Called when a full partition has capacity again. Retry the ticks that were not accepted. */
     void resume();
 
-    /** Counts of the records read so far. Safe for all threads. */
+    /** Counts of the records read so far. Must be thread-safe. */
     FeedReport report();
 
-    /** Why the feed sends no more ticks, for the health of the process. Empty if it works. Safe for all threads. */
+    /** The reason why the feed has stopped, for health checks, or empty if it is healthy. Must be thread-safe. */
     default Optional<String> failure() {
         return Optional.empty();
     }

@@ -46,7 +46,8 @@ public final class Feeds {
             } else if (real && feed.name().equals(GENERATOR)) {
                 settings.fault(
                         SETTING,
-                        "'" + name + "' is not allowed in a real market, because it generates synthetic trades." + " Use exchange");
+                        "'" + name + "' is not allowed in a real market, because it generates synthetic trades."
+                                + " Use exchange");
             } else if (!chosen.contains(feed)) {
                 feed.configure(settings);
                 chosen.add(feed);

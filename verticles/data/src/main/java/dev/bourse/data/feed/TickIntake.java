@@ -4,13 +4,13 @@ import dev.bourse.data.tick.LiveTick;
 import dev.bourse.files.record.RecordVerdict;
 import java.util.function.Consumer;
 
-/** Accepts the ticks of one feed, on the context of the data verticle. */
+/** Accepts ticks from one feed. Call it on the data verticle's context. */
 public interface TickIntake {
     /** The result of an offer. */
     enum Result {
         /** The tick was accepted, or dropped and counted as configured. */
         ACCEPTED,
-        /** There is no room. Offer the tick again after {@link Feed#resume}. */
+        /** The partition's queue is full. Offer the tick again after {@link Feed#resume}. */
         FULL,
         /** Another process owns the partition. */
         NOT_OWNED
@@ -19,12 +19,12 @@ public interface TickIntake {
     /**
      * Offers a tick.
      *
-     * @param firstSequence sequence of the tick if it is the first of its instrument here, 1 unless the feed numbers
-     *     its ticks
+     * @param firstSequence the sequence number to use if this is the instrument's first tick here. Pass 1 unless the
+     * feed numbers its ticks
      */
     Result offer(int instrument, long firstSequence, long time, long price, long size, int flags);
 
-    /** Offers all ticks of a record. If there is room for the first, there is room for the others in the same batch. */
+    /** Offers all ticks in a record. If the first tick fits, the rest are accepted into the same batch. */
     default Result offer(LiveTick tick) {
         Result result = offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
         return result == Result.ACCEPTED && tick.next() != null ? offer(tick.next()) : result;
@@ -40,7 +40,7 @@ public interface TickIntake {
     /** Whether all feeds of the process {@linkplain Feed#isForVendors are for vendors}. */
     boolean hasOnlyVendors();
 
-    /** The feed will send no more ticks of this partition from before {@code time}, except late ones. */
+    /** Declares that any further ticks for this partition from before {@code time} are late. */
     void watermark(int partition, long time);
 
     /** Whether ticks are waiting behind seeds from the imported history. */

@@ -170,8 +170,8 @@ final class VenueFeed implements Feed {
                     if (stopped) {
                         return;
                     }
-                    String failure = "%s %s: market lookup failed: %s"
-                            .formatted(name(), symbol, VenueClient.reason(cause));
+                    String failure =
+                            "%s %s: market lookup failed: %s".formatted(name(), symbol, VenueClient.reason(cause));
                     long pause = pauses.nextMillis();
                     failures.put(symbol, failure);
                     LOG.warn("{}, retrying in {} ms", failure, pause);

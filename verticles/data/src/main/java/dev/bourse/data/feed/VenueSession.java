@@ -85,10 +85,7 @@ final class VenueSession implements VenueConnection.Listener {
                 "venue.book.resets", "Order books resynchronized after a failed consistency check", "venue", venue);
         trades = new TradeSequence(0, 0, this::missed);
         Counter quoteGaps = telemetry.counter(
-                "venue.quote.gaps",
-                "Quote queue overflows, which drop the oldest quotes",
-                "venue",
-                venue);
+                "venue.quote.gaps", "Quote queue overflows, which drop the oldest quotes", "venue", venue);
         quotes = new QuoteSequence(quoteGaps::increment);
         market = new VenueMarket(
                 instrument,

@@ -1,7 +1,7 @@
 /**
- * Feeds read ticks from vendors, files and the exchange, or generate them. Settings and bytes come in, and ticks go out
- * to the batchers of the owned partitions. All feeds run on the context of the data verticle, except for the threads
- * that read files and the exchange.
+ * Feeds read ticks from vendors, files or the exchange, or generate them, and pass them to the batchers for the
+ * partitions that this process owns. All feeds run on the data verticle's context, apart from the threads that read
+ * files and the exchange.
  */
 @NullMarked
 package dev.bourse.data.feed;

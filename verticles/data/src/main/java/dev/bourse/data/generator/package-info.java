@@ -1,6 +1,6 @@
 /**
- * Generates instruments and ticks that look like those of a market. A seed and a time come in, and ticks go out. They
- * depend on seed and step only, so every process gives the same ticks from any start.
+ * Generates realistic instruments and ticks. The ticks depend only on the seed and the time step, so every process
+ * produces the same ticks no matter when it starts.
  */
 @NullMarked
 package dev.bourse.data.generator;

@@ -1,6 +1,6 @@
 /**
- * Continues a partition after a failover. Positions and sequences of its owner come in and are written to the log, and
- * its next owner reads them from there. The package also decides how an owner appends and publishes batches.
+ * Resumes a partition after a failover. The owner writes its feed positions and sequence numbers to the log, and the
+ * next owner recovers them from there. This package also controls how an owner appends and publishes batches.
  */
 @NullMarked
 package dev.bourse.data.resume;

@@ -1,4 +1,4 @@
-/** The forms in which a feed holds ticks until they are batched: one record of a live feed, or a block of a file. */
+/** Holds ticks until they are batched, either as a single record from a live feed or as a block from a file. */
 @NullMarked
 package dev.bourse.data.tick;
 

@@ -1,7 +1,4 @@
-/**
- * Reads universe files. Lines of text come in, and instruments to add go out. Every rejected line is counted and
- * reported.
- */
+/** Parses universe files into instrument definitions. Every rejected line is counted and reported. */
 @NullMarked
 package dev.bourse.data.universe;
 

@@ -9,48 +9,51 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The protocol of a venue, without any state. Readers throw {@link IllegalArgumentException} if a message is invalid or
- * reports an error.
+ * A stateless adapter for a venue's market data protocol. Its parsers throw {@link IllegalArgumentException} if a
+ * message is invalid or reports an error.
  */
 public interface Venue {
     /** All supported venues. */
     List<Venue> ALL = List.of(new Binance(), new Coinbase(), new Kraken());
 
-    /** Trades in one answer. All venues allow this number. */
+    /** The number of trades per response. All venues support this page size. */
     int PAGE = 1_000;
 
     /**
-     * The facts of a venue.
+     * A venue's name, URLs and rate limit.
      *
-     * @param name name in {@code data.feed}
+     * @param name the name used in {@code data.feed}
      * @param example a symbol in the venue's notation
-     * @param socket URL of the WebSocket
-     * @param rest URL of the REST API
-     * @param pace average time between two requests that stays within the venue's limits
+     * @param socket the WebSocket URL
+     * @param rest the REST API's base URL
+     * @param pace the average interval between requests that stays within the venue's rate limit
      */
     record Profile(String name, String example, String socket, String rest, Duration pace) {}
 
-    /** A GET request to the REST API, and the reader of its answer. */
+    /** A REST GET request and the parser for its response. */
     record Request<T>(String path, Function<JsonValue, T> reader) {}
 
-    /** The path of a WebSocket, and the messages to send first. */
+    /** A WebSocket path and the messages to send after connecting. */
     record Subscription(String path, List<String> messages) {}
 
     /** Name, addresses and limits. */
     Profile profile();
 
-    /** Requests the description of a market. */
+    /** Builds the request for a market's reference data. */
     Request<Listing> listing(String symbol);
 
-    /** Subscribes to the trades and the book of a market. */
+    /** Builds the subscription to a market's trades and order book. */
     Subscription subscription(String symbol);
 
-    /** The events in a message of the WebSocket. Unknown types of messages have none. */
+    /** Parses a WebSocket message into events. Returns an empty list for unknown message types. */
     List<? extends VenueEvent> read(Listing listing, JsonValue message);
 
-    /** Requests the trades that follow one. The answer may include earlier ones, and may have any order. */
+    /**
+     * Builds the request that backfills trades after the given trade. The response may be in any order and may include
+     * earlier trades.
+     */
     Request<List<Trade>> tradesAfter(String symbol, long id, long time);
 
-    /** Requests the book. Empty if the WebSocket begins with a snapshot. */
+    /** Builds the request for an order book snapshot, or returns empty if the WebSocket sends one first. */
     Optional<Request<Levels>> snapshot(String symbol);
 }

@@ -5,17 +5,17 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What a venue reports about one market. Times are milliseconds since 1970 by the clock of the venue. */
+/** A market data event from a venue. Times are epoch milliseconds on the venue's clock. */
 public sealed interface VenueEvent {
     /**
      * A trade.
      *
-     * @param id grows by one with each trade of the market
+     * @param id increases by one with each trade in the market
      * @param buy whether the buyer was the aggressor
      */
     record Trade(long id, long time, BigDecimal price, BigDecimal size, boolean buy) implements VenueEvent {}
 
-    /** The id of the newest trade. */
+    /** Reports the ID of the latest trade. */
     record Heartbeat(long lastTrade) implements VenueEvent {}
 
     /**
@@ -36,15 +36,15 @@ public sealed interface VenueEvent {
         }
     }
 
-    /** How a receiver notices that it has missed a change of the book. */
+    /** How the receiver detects a missed order book update. */
     sealed interface Check {}
 
     /** The venue guarantees delivery. */
     record Unchecked() implements Check {}
 
-    /** The levels include the changes with these numbers. Snapshots have to be requested, and have a limited depth. */
+    /** The levels cover this range of update numbers. Snapshots must be requested, and have a limited depth. */
     record Numbered(long first, long last) implements Check {}
 
-    /** The book must pass a test after it was cut to a depth. */
+    /** The order book must match a checksum after being truncated to {@code depth} levels. */
     record Checksum(int depth, Predicate<VenueBook> matches) implements Check {}
 }

@@ -1,7 +1,7 @@
 /**
- * The public market data protocols of other venues, in plain Java. A {@link dev.bourse.data.venue.Venue} translates
- * messages to events. A {@link dev.bourse.data.venue.VenueMarket} turns the events into a checked order book, quotes,
- * and trades without gaps or repetitions.
+ * Implements other venues' public market data protocols in plain Java. A {@link dev.bourse.data.venue.Venue} parses
+ * messages into events, and a {@link dev.bourse.data.venue.VenueMarket} turns those events into a validated order book,
+ * quotes and a trade sequence without gaps or duplicates.
  */
 @NullMarked
 package dev.bourse.data.venue;

@@ -1,6 +1,6 @@
 /**
- * The public market data of a dialect. The exchange's outputs flow in, and books, trades, candles and the events of
- * streams flow out, on a thread of their own.
+ * Provides public market data to dialects. A dedicated thread turns the exchange's outputs into order books, trades,
+ * candles and stream events.
  */
 @NullMarked
 package dev.bourse.dialect.market;

@@ -1,6 +1,6 @@
 /**
- * What the messages between a program and a venue mean, in any protocol. The sandbox uses these types to choose its
- * faults, and the crash test to judge a program.
+ * Describes the messages between a bot and a venue independently of the protocol. The sandbox uses these types to
+ * decide where to inject faults, and the crash test uses them to assess the bot.
  */
 @NullMarked
 package dev.bourse.dialect.wire;

@@ -130,13 +130,16 @@ public final class ExchangeGroup implements Group {
         if (stored > agreed) {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
-                    "cluster.max-version={} has no effect, because the exchange has already switched to" + " version {}. Rolling back to the previous release now requires a restore",
+                    "cluster.max-version={} has no effect, because the exchange has already switched to"
+                            + " version {}. Rolling back to the previous release now requires a restore",
                     agreed,
                     stored);
         } else if (stored > 0 && stored < agreed) {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
-                    "the exchange is on version {} and will switch to {} when all nodes agree." + " After that, a rollback requires a restore." + " To try this release first, start with --cluster.max-version={}",
+                    "the exchange is on version {} and will switch to {} when all nodes agree."
+                            + " After that, a rollback requires a restore."
+                            + " To try this release first, start with --cluster.max-version={}",
                     stored,
                     agreed,
                     stored);
@@ -196,7 +199,10 @@ public final class ExchangeGroup implements Group {
                 "exchange.timeline",
                 "Timeline number, which increases with each restore",
                 c -> c.timelines().current().number());
-        gauges.gauge("exchange.version", "Active data version, which determines the rules and formats", SequencerCounts::version);
+        gauges.gauge(
+                "exchange.version",
+                "Active data version, which determines the rules and formats",
+                SequencerCounts::version);
         gauges.gauge(
                 "exchange.outputs.verified",
                 "Last output verified against its checksum in the journal",
@@ -211,7 +217,8 @@ public final class ExchangeGroup implements Group {
                 "exchange.connections.refused",
                 "Connections rejected for an invalid secret, plus rejected archive requests",
                 node::refused);
-        gauges.gauge("exchange.answers.waited", "Responses delayed by client backpressure", SequencerCounts::waitedAnswers);
+        gauges.gauge(
+                "exchange.answers.waited", "Responses delayed by client backpressure", SequencerCounts::waitedAnswers);
         gauges.gauge("exchange.clients", "Clients whose latest responses are stored", SequencerCounts::clients);
         gauges.gauge("exchange.orders.open", "Open orders", SequencerCounts::openOrders);
         gauges.gauge("exchange.orders.most", "Maximum number of open orders", SequencerCounts::maxOrders);

@@ -81,7 +81,8 @@ public final class ExchangeOptions {
         String command = settings.text("exchange.archive-fetch", "");
         if (!command.isEmpty() && !(command.contains("%f") && command.contains("%p"))) {
             settings.fault(
-                    "exchange.archive-fetch", "must contain %f for the archived file's name and %p for the destination path");
+                    "exchange.archive-fetch",
+                    "must contain %f for the archived file's name and %p for the destination path");
         }
         return command;
     }

@@ -1,6 +1,6 @@
 /**
- * Runs a node of the exchange as a process, and the exchange's command-line tools. Settings and arguments flow in.
- * Health, metrics and the output of the tools flow out.
+ * Entry points for the exchange node process and its command-line tools. They read settings and arguments, and report
+ * health, metrics and tool output.
  */
 @NullMarked
 package dev.bourse.exchange;

@@ -111,7 +111,8 @@ public final class MarketSubscriptions {
             return;
         }
         if (turns.stream().anyMatch(turn -> turn.isSubscription(type, id))) {
-            throw new MarketRequestException(MDReqRejReason.DUPLICATE_MDREQID, "a subscription with ID " + id + " already exists");
+            throw new MarketRequestException(
+                    MDReqRejReason.DUPLICATE_MDREQID, "a subscription with ID " + id + " already exists");
         }
         boolean subscribed = action != SubscriptionRequestType.SNAPSHOT;
         List<MarketStream> streams = switch (type) {

@@ -1,6 +1,6 @@
 /**
- * Market data, security lists and trading status in FIX. The requests of a session and the public model of the market
- * flow in. Messages flow out as fast as the client reads them.
+ * Serves market data, security lists and trading status over FIX. It handles a session's requests from the public
+ * market model, and sends messages only as fast as the client reads them.
  */
 @NullMarked
 package dev.bourse.fix.market;

@@ -151,8 +151,9 @@ public final class RequestTags {
     private static Problem refusal(FieldMap fields, int tag) {
         // A field of raw data can contain the separator.
         String value = fields.getOptionalString(tag).orElse("").replace(FixBody.SEPARATOR, '|');
-        String offer =
-                ONLY_VALUES.containsKey(tag) ? "supports only " + ONLY_VALUES.get(tag) : "does not support this field here";
+        String offer = ONLY_VALUES.containsKey(tag)
+                ? "supports only " + ONLY_VALUES.get(tag)
+                : "does not support this field here";
         return Problem.of(ErrorCode.UNKNOWN_FIELD, "Tag %s is '%.64s', but Bourse %s".formatted(tag, value, offer));
     }
 }

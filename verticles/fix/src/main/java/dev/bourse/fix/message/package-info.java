@@ -1,6 +1,4 @@
-/**
- * The text of FIX messages. Bytes of a socket flow in and become messages. Fields flow in and become the text to send.
- */
+/** Encodes and decodes FIX messages. It splits incoming bytes into messages and serializes outgoing fields. */
 @NullMarked
 package dev.bourse.fix.message;
 

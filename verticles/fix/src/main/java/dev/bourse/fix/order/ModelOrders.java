@@ -85,9 +85,11 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
         Timeline now = client.model().timelines().current();
         news(
                 "Exchange restored",
-                ("Timeline %d began after sequence %d." + " Later reports from earlier timelines are void, including those for")
+                ("Timeline %d began after sequence %d."
+                                        + " Later reports from earlier timelines are void, including those for")
                                 .formatted(now.number(), now.fork())
-                        + " trades. Status reports for your orders follow." + " Reconcile your orders and trades against the REST API");
+                        + " trades. Status reports for your orders follow."
+                        + " Reconcile your orders and trades against the REST API");
         List<SessionOrder> before = orders.removeAll();
         List<PendingRequest> requests = orders.requests.restart();
         if (place instanceof Timelines.Foreign) {

@@ -530,7 +530,9 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         if (!buy && !sellsShort() && !is(OrderCodes.SIDE, OrderCodes.side(false))) {
             boolean exempt = is(OrderCodes.SIDE, quickfix.field.Side.SELL_SHORT_EXEMPT);
             throw invalid(
-                    "Side", OrderCodes.SIDE, "1, 2 or 5" + (exempt ? " (short sale exemptions are not supported)" : ""));
+                    "Side",
+                    OrderCodes.SIDE,
+                    "1, 2 or 5" + (exempt ? " (short sale exemptions are not supported)" : ""));
         }
         return buy;
     }

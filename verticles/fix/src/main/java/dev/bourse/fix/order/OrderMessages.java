@@ -242,7 +242,8 @@ public final class OrderMessages {
         SessionOrder order = orders.findByAnyId(named);
         long id = fields.number(OrderID.FIELD);
         if (id <= 0 || (order == null ? orders.requests.findNewOrder(named) != null : order.id != id)) {
-            throw fields.invalid("OrderID", OrderID.FIELD, "the ID of the order identified by OrigClOrdID(41), or NONE");
+            throw fields.invalid(
+                    "OrderID", OrderID.FIELD, "the ID of the order identified by OrigClOrdID(41), or NONE");
         }
     }
 
@@ -317,7 +318,8 @@ public final class OrderMessages {
     private String unusedId(OrderFields fields) {
         String id = fields.clientId();
         if (orders.find(id) != null || orders.requests.hasUsed(id)) {
-            throw Problem.of(ErrorCode.DUPLICATE_CLIENT_ORDER_ID, "The session has already used ClOrdID(11) '" + id + "'");
+            throw Problem.of(
+                    ErrorCode.DUPLICATE_CLIENT_ORDER_ID, "The session has already used ClOrdID(11) '" + id + "'");
         }
         for (String reserved : List.of(OrderIdentity.EXIT, OrderIdentity.LIQUIDATION)) {
             if (id.startsWith(reserved)) {

@@ -1,6 +1,6 @@
 /**
- * The orders of a FIX session. Messages flow in and become numbered commands. Outputs of the exchange flow in and
- * become reports, the same ones in any process that has the same state.
+ * Translates a FIX session's order messages into numbered commands, and the exchange's outputs into execution reports.
+ * Any process with the same state produces identical reports.
  */
 @NullMarked
 package dev.bourse.fix.order;

@@ -328,7 +328,8 @@ public final class DurableSession implements SessionClaim.Member {
         if (stage == Stage.CONNECTED) {
             send(OrderReports.news(
                     "Reports are lost",
-                    "The exchange has deleted old outputs, so not all messages can be resent." + " Request the status of your orders"));
+                    "The exchange has deleted old outputs, so not all messages can be resent."
+                            + " Request the status of your orders"));
         }
     }
 

@@ -92,10 +92,7 @@ record LogonRequest(SessionID id, Message message, boolean dropCopy) {
                 id.getTargetSubID().length() <= 64 && id.getSenderSubID().length() <= 64,
                 "A SubID",
                 "at most 64 characters");
-        require(
-                !dropCopy || id.getSenderSubID().matches("([1-9]\\d{0,8})?"),
-                "TargetSubID(57)",
-                "an account number");
+        require(!dropCopy || id.getSenderSubID().matches("([1-9]\\d{0,8})?"), "TargetSubID(57)", "an account number");
         require(
                 field(HeartBtInt.FIELD).matches("0{0,6}[1-9]\\d{0,2}") && heartbeatSeconds() <= MAX_HEARTBEAT_SECONDS,
                 "HeartBtInt(108)",

@@ -129,7 +129,8 @@ final class Logons {
             Call.ORDERS.check(principal);
         }
         if (logon.copiedAccount() != 0 && !host.gateway().accounts().mayRead(principal, logon.copiedAccount())) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "The user does not have read access to account " + logon.copiedAccount());
+            throw Problem.of(
+                    ErrorCode.NOT_ALLOWED, "The user does not have read access to account " + logon.copiedAccount());
         }
     }
 

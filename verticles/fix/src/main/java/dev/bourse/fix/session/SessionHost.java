@@ -21,11 +21,9 @@ record SessionHost(
         Counts(Telemetry telemetry) {
             this(
                     telemetry.counter("fix.messages.received", "FIX messages received from logged-on clients"),
-                    telemetry.counter(
-                            "fix.messages.sent", "FIX messages sent to clients, excluding resends"),
+                    telemetry.counter("fix.messages.sent", "FIX messages sent to clients, excluding resends"),
                     telemetry.counter("fix.resend.requests", "Resend requests from FIX clients"),
-                    telemetry.counter(
-                            "fix.sessions.slow", "FIX clients disconnected as slow consumers"));
+                    telemetry.counter("fix.sessions.slow", "FIX clients disconnected as slow consumers"));
         }
     }
 }

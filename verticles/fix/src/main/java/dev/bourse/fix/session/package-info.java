@@ -1,6 +1,6 @@
 /**
- * Connections and sessions of FIX, on the context of a gateway. Messages flow in through QuickFIX/J's session level.
- * Commands and answers flow out, each once it is stored in the session's journal.
+ * Manages FIX connections and sessions on the gateway's context. Incoming messages pass through the QuickFIX/J session
+ * layer. Commands and responses are released once they are stored in the session's journal.
  */
 @NullMarked
 package dev.bourse.fix.session;

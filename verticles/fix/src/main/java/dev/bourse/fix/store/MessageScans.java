@@ -201,7 +201,8 @@ final class MessageScans {
                 return;
             }
             long began = source.runtime().nanoTime();
-            long timer = context.owner().setTimer(PAGE_MILLIS, late -> done.tryFail("the client is reading too slowly"));
+            long timer =
+                    context.owner().setTimer(PAGE_MILLIS, late -> done.tryFail("the client is reading too slowly"));
             wanted.pages()
                     .apply(List.copyOf(page))
                     .onComplete(taken -> context.owner().cancelTimer(timer))

@@ -83,7 +83,8 @@ public final class SessionLog {
                 case FULL ->
                     Future.failedFuture(Problem.of(
                             ErrorCode.NOT_ALLOWED,
-                            "The user's sessions have exhausted their memory quota in the exchange." + " Reuse an existing SenderCompID(49)"));
+                            "The user's sessions have exhausted their memory quota in the exchange."
+                                    + " Reuse an existing SenderCompID(49)"));
                 default -> Future.failedFuture(rejected(result.result()));
             };
         });
@@ -91,7 +92,8 @@ public final class SessionLog {
 
     private static Problem tooMany(int maxOfUser) {
         return Problem.of(
-                ErrorCode.NOT_ALLOWED, "A user can have at most " + maxOfUser + " sessions. Reuse an existing SenderCompID(49)");
+                ErrorCode.NOT_ALLOWED,
+                "A user can have at most " + maxOfUser + " sessions. Reuse an existing SenderCompID(49)");
     }
 
     private void read(SessionChangedDecoder claimed, ByteArrayOutputStream kept, Promise<byte[]> done) {

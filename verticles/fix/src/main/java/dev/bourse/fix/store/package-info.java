@@ -1,6 +1,6 @@
 /**
- * The journals of FIX sessions, in the log of the exchange. Entries with requests and messages flow in, and the state
- * of a session flows out to the process that takes it.
+ * Persists FIX session journals in the exchange's log. It stores requests and messages, and restores a session's state
+ * in whichever process takes it over.
  */
 @NullMarked
 package dev.bourse.fix.store;

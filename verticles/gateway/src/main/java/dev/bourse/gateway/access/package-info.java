@@ -1,6 +1,6 @@
 /**
- * Authorization by role and scope. A caller and a call flow in, a permission or an error flows out. What the table
- * {@link dev.bourse.gateway.access.Call} does not allow is denied.
+ * Authorizes requests by role and scope. Anything that {@link dev.bourse.gateway.access.Call} does not explicitly allow
+ * is denied.
  */
 @NullMarked
 package dev.bourse.gateway.access;

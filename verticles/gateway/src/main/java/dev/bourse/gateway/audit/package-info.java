@@ -1,6 +1,6 @@
 /**
- * The entries of the audit log: caller, time, address, call and result. Calls flow in, entries without secrets flow
- * out.
+ * Turns requests into audit log entries with the caller, time, address, operation and result. Entries never contain
+ * secrets.
  */
 @NullMarked
 package dev.bourse.gateway.audit;

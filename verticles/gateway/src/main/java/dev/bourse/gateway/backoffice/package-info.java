@@ -1,7 +1,7 @@
 /**
- * The back office: users, accounts, firms, the market's rules, alerts, routing and the console. Its calls flow in
- * through the same protocols as orders, and commands and changes of its stores flow out. It builds on trading, which is
- * the rest of the gateway and never depends on it.
+ * The back office: users, accounts, firms, market rules, alerts, routing and the console. Its requests arrive over the
+ * same protocols as orders, and result in exchange commands or store updates. It depends on the trading part of the
+ * gateway, never the other way round.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice;

@@ -1,6 +1,6 @@
 /**
- * The binary gateway: the trading calls of REST as SBE messages over TCP. Requests flow in and become commands. Answers
- * and the events of orders flow out.
+ * The binary gateway, which offers the REST trading operations as SBE messages over TCP. It turns requests into
+ * commands, and sends back responses and order events.
  */
 @NullMarked
 package dev.bourse.gateway.binary;

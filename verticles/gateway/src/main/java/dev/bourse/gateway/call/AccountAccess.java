@@ -215,9 +215,7 @@ public final class AccountAccess {
             return home(principal);
         }
         if (member.accounts().size() != 1) {
-            throw Problem.of(
-                            ErrorCode.MISSING_FIELD,
-                            "account is missing. GET /v1/accounts lists the user's accounts")
+            throw Problem.of(ErrorCode.MISSING_FIELD, "account is missing. GET /v1/accounts lists the user's accounts")
                     .field("account");
         }
         return member.accounts().first();

@@ -124,7 +124,9 @@ public final class ExchangeService implements Outputs.Owner {
         telemetry.gauge("gateway.commands.under.way", "commands in flight", this::inFlight);
         telemetry.gauge("gateway.model.applied", "number of the last output in the read model", () -> model.applied());
         telemetry.gauge(
-                "gateway.model.since", "Output after which the history is complete, or 0 if the full history is available", () -> model.since());
+                "gateway.model.since",
+                "Output after which the history is complete, or 0 if the full history is available",
+                () -> model.since());
         telemetry.gauge("gateway.model.orders", "orders in the read model", () -> model.orderCount());
         telemetry.gauge("gateway.model.events", "events in the read model", () -> model.eventCount());
     }
@@ -216,7 +218,8 @@ public final class ExchangeService implements Outputs.Owner {
             }
             submit(commands.tick()).map(CommittedAnswer::lastOutput).onComplete(newest -> {
                 if (newest.succeeded() && newest.result() < output) {
-                    refuse("a restore discarded output " + output + ", from which the gateway started. Restart the gateway");
+                    refuse("a restore discarded output " + output
+                            + ", from which the gateway started. Restart the gateway");
                 } else {
                     watchFirstAnswer(output);
                 }
@@ -489,7 +492,8 @@ public final class ExchangeService implements Outputs.Owner {
     static Problem unknownOutcome() {
         return Problem.of(
                         ErrorCode.UNKNOWN_OUTCOME,
-                        "The exchange did not respond in time and may have executed the command." + " A retry with the same clientOrderId or reference is executed at most once")
+                        "The exchange did not respond in time and may have executed the command."
+                                + " A retry with the same clientOrderId or reference is executed at most once")
                 .retryAfter(1);
     }
 

@@ -122,7 +122,9 @@ public final class ReportedReads {
         if (wait > 0) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_REQUESTS,
-                            ("A user's reads can add at most %d MB per day to the audit log" + " (gateway.audit-reads). Unverified users are limited to an" + " eighth of that each, and share %d MB per IP address")
+                            ("A user's reads can add at most %d MB per day to the audit log"
+                                            + " (gateway.audit-reads). Unverified users are limited to an"
+                                            + " eighth of that each, and share %d MB per IP address")
                                     .formatted(megabytes, megabytes))
                     .retryAfter(TokenBuckets.refusal(wait).retryAfterSeconds());
         }

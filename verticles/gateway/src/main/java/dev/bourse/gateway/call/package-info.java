@@ -1,6 +1,6 @@
 /**
- * What all calls of the gateway share, whichever protocol brings them: the table of calls, access to accounts, the
- * audit and the way to the exchange. A request with its principal flows in. An answer or a problem flows out.
+ * Request handling shared by all gateway protocols: dispatch, account access checks, auditing and command submission.
+ * It takes a request with its principal, and returns a response or problem details.
  */
 @NullMarked
 package dev.bourse.gateway.call;

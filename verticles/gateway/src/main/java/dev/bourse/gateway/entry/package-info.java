@@ -1,7 +1,6 @@
 /**
- * Supplies order entry with the state of its members. Binary and FIX sessions take leases on their members, whose state
- * then comes from the query model in this process or another one. After that, the sessions depend only on the outputs
- * of the exchange.
+ * Loads member state for order entry. Binary and FIX sessions lease their members, whose state is fetched from a local
+ * or remote query model. After that, the sessions depend only on the exchange's outputs.
  */
 @NullMarked
 package dev.bourse.gateway.entry;

@@ -50,7 +50,8 @@ public final class Password {
         if (length < MIN_LENGTH || length > MAX_LENGTH) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "The password must be " + MIN_LENGTH + " to " + MAX_LENGTH + " characters long, but has " + length)
+                            "The password must be " + MIN_LENGTH + " to " + MAX_LENGTH + " characters long, but has "
+                                    + length)
                     .field(field);
         }
     }

@@ -165,8 +165,8 @@ public final class SecondFactorCodes {
 
     private Optional<SecondFactor> useDigits(String user, SecondFactor factor, String code, long nowMillis) {
         byte[] secret = decrypt(factor.secret(), user)
-                .orElseThrow(() ->
-                        new IllegalStateException("the 2FA secret of " + user + " was changed in the database"));
+                .orElseThrow(
+                        () -> new IllegalStateException("the 2FA secret of " + user + " was changed in the database"));
         OptionalLong step = step(secret, code, nowMillis);
         if (step.isPresent() && step.getAsLong() <= factor.lastStep()) {
             throw wrong("The code has already been used. Wait for the next one");
@@ -204,7 +204,8 @@ public final class SecondFactorCodes {
         if (seconds > 0) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_ATTEMPTS,
-                            guesses.wrong() + " incorrect codes were entered. Wait " + seconds + " s, or use a recovery code")
+                            guesses.wrong() + " incorrect codes were entered. Wait " + seconds
+                                    + " s, or use a recovery code")
                     .field(HEADER)
                     .retryAfter(seconds);
         }

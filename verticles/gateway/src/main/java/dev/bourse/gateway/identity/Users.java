@@ -79,8 +79,8 @@ public final class Users {
         if (mustEnrol(user)) {
             throw Problem.of(
                     ErrorCode.SECOND_FACTOR_REQUIRED,
-                    "The " + user.role().wireName()
-                            + " role requires two-factor authentication." + " Set it up in the web UI or at /v1/user/secondFactor");
+                    "The " + user.role().wireName() + " role requires two-factor authentication."
+                            + " Set it up in the web UI or at /v1/user/secondFactor");
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * Users, passwords, sessions and API keys. Credentials, times and random bytes flow in. An authenticated caller or an
- * error flows out.
+ * Users, passwords, sessions and API keys. It verifies credentials and returns an authenticated caller or an error. The
+ * time and random bytes are passed in.
  */
 @NullMarked
 package dev.bourse.gateway.identity;

@@ -1,6 +1,6 @@
 /**
- * An exchange core inside the gateway's process, for tests and trials of the gateway. Commands flow in, answers and
- * outputs flow out. There are no journal and no replicas, so the data is lost when the process ends.
+ * Runs an exchange core inside the gateway process for tests and experiments. It takes commands and returns responses
+ * and outputs. There is no journal or replication, so all data is lost on exit.
  */
 @NullMarked
 package dev.bourse.gateway.inprocess;

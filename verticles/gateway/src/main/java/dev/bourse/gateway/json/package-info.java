@@ -1,7 +1,4 @@
-/**
- * The JSON form of orders, accounts, firms and rules. Values of the read model flow in, and the documents of the
- * contract flow out.
- */
+/** Serializes orders, accounts, firms and rules from the read model into the JSON defined by the API contract. */
 @NullMarked
 package dev.bourse.gateway.json;
 

@@ -1,6 +1,6 @@
 /**
- * The connection to the exchange's sequencer, behind the interfaces of {@code port}. Commands flow out. Their committed
- * answers, and the numbered outputs of all commands, flow in.
+ * Implements the {@code port} interfaces by connecting to the sequencer. It sends commands, and receives their
+ * committed responses and the exchange's numbered outputs.
  */
 @NullMarked
 package dev.bourse.gateway.link;

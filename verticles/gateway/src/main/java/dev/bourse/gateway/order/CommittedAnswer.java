@@ -28,8 +28,8 @@ public record CommittedAnswer(long commandNumber, long firstOutput, int outputs,
     public <D extends MessageDecoderFlyweight> D lastOf(Supplier<D> kind) {
         List<D> found = allOf(kind);
         if (found.isEmpty()) {
-            throw new IllegalStateException("the response to command " + commandNumber + " has no message with template "
-                    + kind.get().sbeTemplateId());
+            throw new IllegalStateException("the response to command " + commandNumber
+                    + " has no message with template " + kind.get().sbeTemplateId());
         }
         return found.getLast();
     }

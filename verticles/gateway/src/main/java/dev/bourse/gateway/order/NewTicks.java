@@ -65,7 +65,8 @@ public record NewTicks(int divisor, TickTable table) {
                         FROM,
                         ranges.size() == 1
                                 ? "0 in the first range"
-                                : "a multiple of both this tick size and the previous one," + " above the previous range and below 2^31 steps");
+                                : "a multiple of both this tick size and the previous one,"
+                                        + " above the previous range and below 2^31 steps");
             }
         }
         return new TickTable(ranges);

@@ -1,7 +1,4 @@
-/**
- * Conversion between requests and the exchange's messages. Fields of a request flow in, an SBE command flows out. The
- * committed outputs of the command flow in, the result for the client flows out.
- */
+/** Converts request fields into SBE commands, and a command's committed outputs into the result for the client. */
 @NullMarked
 package dev.bourse.gateway.order;
 

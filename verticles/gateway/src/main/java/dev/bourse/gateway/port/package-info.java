@@ -1,6 +1,6 @@
 /**
- * The interfaces of trading to the exchange and to the audit log. Commands and entries flow out. Committed answers and
- * numbered outputs flow in.
+ * The interfaces through which trading code reaches the exchange and the audit log. They accept commands and audit
+ * entries, and deliver committed responses and numbered outputs.
  */
 @NullMarked
 package dev.bourse.gateway.port;

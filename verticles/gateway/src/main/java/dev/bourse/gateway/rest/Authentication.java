@@ -104,7 +104,8 @@ public final class Authentication {
         if (key == null || timestamp == null || nonce == null || signature == null) {
             throw Problem.of(
                             ErrorCode.INVALID_SIGNATURE,
-                            "A signed request requires Bourse-Key," + " Bourse-Timestamp, Bourse-Nonce and Bourse-Signature")
+                            "A signed request requires Bourse-Key,"
+                                    + " Bourse-Timestamp, Bourse-Nonce and Bourse-Signature")
                     .field("Bourse-Signature");
         }
         return Optional.of(new Signed(key, timestamp, nonce, signature));

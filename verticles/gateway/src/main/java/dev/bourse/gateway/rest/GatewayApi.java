@@ -118,7 +118,8 @@ public final class GatewayApi {
         if (known || (status >= 400 && status < 500)) {
             Responses.fail(context);
         } else {
-            Responses.fail(context, Problem.of(ErrorCode.MALFORMED_BODY, "The body is incomplete or is not valid HTTP"));
+            Responses.fail(
+                    context, Problem.of(ErrorCode.MALFORMED_BODY, "The body is incomplete or is not valid HTTP"));
         }
     }
 

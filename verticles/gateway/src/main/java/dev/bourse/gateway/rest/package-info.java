@@ -1,6 +1,6 @@
 /**
- * The REST API, as described by its contract. HTTP requests flow in. They are limited, authenticated and checked
- * against the contract. Replies and problem details flow out.
+ * The REST API. It rate-limits and authenticates HTTP requests, validates them against the contract, and returns
+ * responses or problem details.
  */
 @NullMarked
 package dev.bourse.gateway.rest;

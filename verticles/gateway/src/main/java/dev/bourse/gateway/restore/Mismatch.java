@@ -33,7 +33,9 @@ public record Mismatch(String finding, String cure, String code) {
         return new Mismatch(
                 "the users in database " + database + " were created with a different gateway secret, and " + file
                         + (missing ? " does not exist" : " does not match it"),
-                "Set gateway.secret-file to the original secret, copied from another gateway or a backup." + " Without it, sessions, API keys, 2FA enrolments," + " destinations and identity documents are lost",
+                "Set gateway.secret-file to the original secret, copied from another gateway or a backup."
+                        + " Without it, sessions, API keys, 2FA enrolments,"
+                        + " destinations and identity documents are lost",
                 code("secret", fingerprint));
     }
 
@@ -78,8 +80,8 @@ public record Mismatch(String finding, String cure, String code) {
     static Mismatch ofOtherStore(CheckedStore store, State found, long expected) {
         String state = found.timelines().all().isEmpty() ? " is new" : " has ID " + Timelines.name(found.id());
         return new Mismatch(
-                store.name() + state + ", but the exchange expects ID "
-                        + Timelines.name(expected) + ". It was deleted or replaced",
+                store.name() + state + ", but the exchange expects ID " + Timelines.name(expected)
+                        + ". It was deleted or replaced",
                 PUT_BACK,
                 code(store.kind(), found.id(), expected));
     }
@@ -104,7 +106,8 @@ public record Mismatch(String finding, String cure, String code) {
         return new StartFailure(finding + ". " + cure
                 + (code.isEmpty()
                         ? ""
-                        : ". To continue with this store and accept the" + " data loss, start with --gateway.accept=" + code));
+                        : ". To continue with this store and accept the" + " data loss, start with --gateway.accept="
+                                + code));
     }
 
     /** Logs that an operator has accepted it, and returns the entry for the audit log. */

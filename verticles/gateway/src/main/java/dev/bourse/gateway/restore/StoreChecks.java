@@ -117,7 +117,8 @@ public final class StoreChecks {
                         gateway.telemetry()
                                 .gauge(
                                         "gateway.store.mismatch",
-                                        "1 if a store was deleted, replaced or rolled" + " back while the gateway was running",
+                                        "1 if a store was deleted, replaced or rolled"
+                                                + " back while the gateway was running",
                                         () -> unfit ? 1 : 0,
                                         "store",
                                         store.kind().name().toLowerCase(Locale.ROOT));

@@ -1,6 +1,6 @@
 /**
- * Makes sure that the stores and the exchange belong together. The identity and progress of each store flow in. A
- * refusal to start, or the request to adopt a restored exchange, flows out.
+ * Checks each store's identity and progress against the exchange. On a mismatch, it either fails startup or has the
+ * store adopt the restored exchange.
  */
 @NullMarked
 package dev.bourse.gateway.restore;

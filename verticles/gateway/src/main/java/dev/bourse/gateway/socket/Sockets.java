@@ -107,7 +107,9 @@ public final class Sockets implements SocketServer.Service<Client> {
                 client.close(WebSocketConnection.NOT_LOGGED_IN, "login timed out");
             }
         } else if (client.isExpired(clock.millis()) || !authentication.isValid(client.principal(), clock.millis())) {
-            client.close(WebSocketConnection.SESSION_ENDED, "the session or key is no longer valid, log in again and resume");
+            client.close(
+                    WebSocketConnection.SESSION_ENDED,
+                    "the session or key is no longer valid, log in again and resume");
         } else {
             client.sendHeartbeat(clock.millis());
         }
@@ -137,7 +139,8 @@ public final class Sockets implements SocketServer.Service<Client> {
         Principal principal = rateLimiter.logIn(client.address(), () -> authenticate(client, message, now));
         long expires = message.has("token") ? authentication.expiryMillis(message.text("token", 1_024), now) : 0;
         if (client.session().isLoggedIn() && !client.principal().user().equals(principal.user())) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "This connection is logged in as another user. Open a new connection");
+            throw Problem.of(
+                    ErrorCode.NOT_ALLOWED, "This connection is logged in as another user. Open a new connection");
         }
         client.logIn(principal, rateLimiter.party(principal, client.address()), expires);
         return Reply.ok(new JsonObject()

@@ -1,7 +1,4 @@
-/**
- * The WebSocket API: the same calls as REST, and the events of an account. Messages of clients flow in. Answers, errors
- * and events flow out.
- */
+/** The WebSocket API. It accepts the same operations as REST, and sends responses, errors and account events. */
 @NullMarked
 package dev.bourse.gateway.socket;
 

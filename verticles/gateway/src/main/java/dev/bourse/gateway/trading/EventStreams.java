@@ -117,7 +117,8 @@ public final class EventStreams {
         if (timeline != 0 && !timelines.includes(timeline, after)) {
             throw Problem.of(
                             ErrorCode.EXCHANGE_RESTORED,
-                            ("Sequence %d of timeline %d was lost." + " Timeline %d began after sequence %d, so reload the")
+                            ("Sequence %d of timeline %d was lost."
+                                                    + " Timeline %d began after sequence %d, so reload the")
                                             .formatted(
                                                     after,
                                                     timeline,

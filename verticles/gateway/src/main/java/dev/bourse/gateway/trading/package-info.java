@@ -1,6 +1,6 @@
 /**
- * The calls of a trader: to place, replace and cancel orders, and to read orders, executions and positions. Requests of
- * all protocols flow in. Commands for the exchange and streams of events flow out.
+ * Trading endpoints that place, replace and cancel orders, and query orders, executions and positions. They turn
+ * requests from any protocol into exchange commands and provide the event streams.
  */
 @NullMarked
 package dev.bourse.gateway.trading;

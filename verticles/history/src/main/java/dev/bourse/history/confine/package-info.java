@@ -1,7 +1,8 @@
 /**
- * Lets Linux confine the process that runs the SQL of users. {@link dev.bourse.history.confine.LauncherApplication}
- * starts it so that it can read only its own code and the tables. {@link dev.bourse.history.confine.Confinement} then
- * takes away all means to change anything, and tests that this has worked. Neither needs a privilege.
+ * Confines the process that runs user SQL, using unprivileged Linux features. {@link
+ * dev.bourse.history.confine.LauncherApplication} restricts it to reading its own code and the tables. {@link
+ * dev.bourse.history.confine.Confinement} then removes its ability to modify anything, and verifies that the
+ * restrictions work.
  */
 @NullMarked
 package dev.bourse.history.confine;

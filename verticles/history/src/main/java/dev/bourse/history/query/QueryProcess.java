@@ -90,7 +90,8 @@ public final class QueryProcess implements AutoCloseable {
         if (!user.trusted() && !child.unconfined.isEmpty()) {
             throw new QueryException(
                     QueryException.Reason.UNCONFINED,
-                    "Only operators can run queries, because the server's" + " operating system cannot prevent a query from writing files");
+                    "Only operators can run queries, because the server's"
+                            + " operating system cannot prevent a query from writing files");
         }
         // A query can make DuckDB print what looks like an answer, but it cannot guess the id.
         String id = UUID.randomUUID().toString();
@@ -151,7 +152,8 @@ public final class QueryProcess implements AutoCloseable {
         }
         if (!child.unconfined.isEmpty()) {
             LOG.warn(
-                    "only operators may query the history, because the system cannot confine queries: {}." + " {}Confinement requires Linux 5.13 or newer with Landlock and seccomp",
+                    "only operators may query the history, because the system cannot confine queries: {}."
+                            + " {}Confinement requires Linux 5.13 or newer with Landlock and seccomp",
                     child.unconfined,
                     child.remarks);
         }

@@ -1,6 +1,6 @@
 /**
- * Queries of the history. SQL flows in, and rows flow out as a table, CSV, JSON or Parquet. A query can only read, and
- * has limits of time, memory and rows.
+ * Runs SQL queries against the history and returns a table, CSV, JSON or Parquet. Queries are read-only and have time,
+ * memory and row limits.
  */
 @NullMarked
 package dev.bourse.history.query;

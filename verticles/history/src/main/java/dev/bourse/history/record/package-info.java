@@ -1,7 +1,4 @@
-/**
- * Converts events to rows of the history. Outputs of the exchange, ticks and signals flow in. Lines of text flow out,
- * with exact decimals.
- */
+/** Converts exchange outputs, ticks and signals into history rows, written as text with exact decimals. */
 @NullMarked
 package dev.bourse.history.record;
 

@@ -1,6 +1,6 @@
 /**
- * The files of the history. Rows flow in and are appended to text files, which are converted to Parquet files by day,
- * merged, and deleted after the retention time. The names of the files to read flow out.
+ * Manages the history files and lists them for queries. Rows are appended to text files, which are converted to daily
+ * Parquet files, merged, and deleted after the retention period.
  */
 @NullMarked
 package dev.bourse.history.storage;

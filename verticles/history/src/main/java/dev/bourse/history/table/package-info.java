@@ -1,6 +1,6 @@
 /**
- * The tables of the history: their columns, the names of their files, and the SQL that reads and writes them. Names of
- * files flow in. Views flow out, each with the files that belong to it.
+ * Defines the history tables: their columns, their file names, and the SQL that reads and writes them. Given a list of
+ * files, it builds a view for each table.
  */
 @NullMarked
 package dev.bourse.history.table;

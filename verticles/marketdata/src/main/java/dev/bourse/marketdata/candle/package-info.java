@@ -1,6 +1,6 @@
 /**
- * Candles of seven periods from 1 second to 1 month, in rings of fixed size. Trades flow in. Complete candles and
- * candles in progress flow out.
+ * Aggregates trades into candles for seven periods, from 1 second to 1 month. Fixed-size ring buffers hold the
+ * completed and in-progress candles.
  */
 @NullMarked
 package dev.bourse.marketdata.candle;

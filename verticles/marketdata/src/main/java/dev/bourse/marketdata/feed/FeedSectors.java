@@ -32,7 +32,8 @@ public final class FeedSectors {
             Matcher parts = DEFINITION.matcher(definition);
             if (!parts.matches() || names.contains(parts.group(1))) {
                 throw new IllegalArgumentException(
-                        "'" + definition + "' is not a sector, expected a unique name of up to 16" + " lowercase letters with its symbols, such as banks:BANK*+JPM");
+                        "'" + definition + "' is not a sector, expected a unique name of up to 16"
+                                + " lowercase letters with its symbols, such as banks:BANK*+JPM");
             }
             names.add(parts.group(1));
             symbols.add(List.of(parts.group(2).split("\\+")));

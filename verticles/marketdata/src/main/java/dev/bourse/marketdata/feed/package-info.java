@@ -1,7 +1,7 @@
 /**
- * The multicast feed of {@code docs/reference/protocol/marketdata-multicast.md}, independent of its sockets. Market
- * events flow into {@link dev.bourse.marketdata.feed.FeedPublisher} and messages flow out. Messages flow into
- * {@link dev.bourse.marketdata.feed.FeedReceiver} and order books flow out.
+ * Implements the protocol in {@code docs/reference/protocol/marketdata-multicast.md} independently of the transport.
+ * {@link dev.bourse.marketdata.feed.FeedPublisher} encodes market events, and {@link
+ * dev.bourse.marketdata.feed.FeedReceiver} rebuilds order books from the messages.
  */
 @NullMarked
 package dev.bourse.marketdata.feed;

@@ -1,6 +1,6 @@
 /**
- * The public market data, built from the exchange's numbered outputs. Outputs flow in. Order book events, and snapshots
- * of books, trades, candles and statistics flow out.
+ * Builds public market data from the exchange's outputs. It produces order book events and snapshots of books, trades,
+ * candles and statistics.
  */
 @NullMarked
 package dev.bourse.marketdata.market;

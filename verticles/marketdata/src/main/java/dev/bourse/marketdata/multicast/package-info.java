@@ -1,6 +1,6 @@
 /**
- * The multicast feed over Aeron. Market events flow in, and the sender sends them to the multicast group. The receiver
- * is a library for other programs.
+ * Carries the multicast feed over Aeron. The sender publishes market events to the multicast group, and the receiver is
+ * a library for client applications.
  */
 @NullMarked
 package dev.bourse.marketdata.multicast;

@@ -1,6 +1,6 @@
 /**
- * Hands market data from the market's thread to the threads that serve clients. Changes of the market flow in. The
- * newest snapshot of each instrument and batches of trades flow out.
+ * Passes updates from the market thread to the threads that serve clients. They receive the latest snapshot of each
+ * instrument and batches of trades.
  */
 @NullMarked
 package dev.bourse.marketdata.publish;

@@ -1,6 +1,6 @@
 /**
- * The thread that maintains the market. Outputs of the exchange flow in. Snapshots, answers to queries and multicast
- * events flow out.
+ * The thread that maintains the market model. It applies the exchange's outputs, and produces snapshots, query results
+ * and multicast events.
  */
 @NullMarked
 package dev.bourse.marketdata.reader;

@@ -83,7 +83,8 @@ public final class MarketDataApi {
         if (query.isHistorical()) {
             throw Problem.of(
                             ErrorCode.NO_LONGER_KEPT,
-                            "Historical order books are only available by" + " price level, at /v1/marketdata/orderBook/L2")
+                            "Historical order books are only available by"
+                                    + " price level, at /v1/marketdata/orderBook/L2")
                     .field(query.request().text("startTime").isPresent() ? "startTime" : "endTime")
                     .allowed("absent");
         }

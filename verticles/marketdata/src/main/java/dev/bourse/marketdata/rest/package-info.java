@@ -1,6 +1,6 @@
 /**
- * The REST API of market data, described by {@code marketdata/openapi.yaml}. Requests flow in. JSON documents or RFC
- * 9457 problem details flow out.
+ * The market data REST API, defined in {@code marketdata/openapi.yaml}. It responds with JSON or RFC 9457 problem
+ * details.
  */
 @NullMarked
 package dev.bourse.marketdata.rest;

@@ -1,6 +1,6 @@
 /**
- * The WebSocket connections of market data. Requests of clients flow in and become subscriptions. Messages flow out
- * with back-pressure.
+ * Manages market data WebSocket connections. It turns client requests into subscriptions and sends messages with
+ * backpressure.
  */
 @NullMarked
 package dev.bourse.marketdata.socket;

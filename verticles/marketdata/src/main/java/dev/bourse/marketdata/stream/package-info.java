@@ -1,6 +1,6 @@
 /**
- * The messages of WebSocket clients. Subscriptions, snapshots and trades flow in. Messages of
- * {@code docs/reference/protocol/marketdata-ws.md} flow out, to the clients in a different order each time.
+ * Turns snapshots and trades into the messages defined in {@code docs/reference/protocol/marketdata-ws.md}. Subscribers
+ * are served in a different order each time.
  */
 @NullMarked
 package dev.bourse.marketdata.stream;

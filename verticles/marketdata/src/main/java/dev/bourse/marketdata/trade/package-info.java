@@ -1,4 +1,4 @@
-/** Trades and the statistics of a trading day. Matches flow in. The newest trades and the day's statistics flow out. */
+/** Consumes matches and maintains the latest trades and the trading day's statistics. */
 @NullMarked
 package dev.bourse.marketdata.trade;
 

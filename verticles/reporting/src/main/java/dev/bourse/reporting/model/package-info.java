@@ -1,6 +1,6 @@
 /**
- * Turns the outputs of the exchange into rows of the reports. Outputs flow in, and batches of rows for one transaction
- * flow out. Only open orders, instruments and the best prices are kept in memory.
+ * Converts the exchange's outputs into report rows, with one batch per transaction. Only open orders, instruments and
+ * best prices are kept in memory.
  */
 @NullMarked
 package dev.bourse.reporting.model;

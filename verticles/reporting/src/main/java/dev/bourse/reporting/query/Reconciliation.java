@@ -95,8 +95,8 @@ public final class Reconciliation {
             if (position.output() < known.output) {
                 throw Problem.of(
                                 ErrorCode.MODEL_BEHIND,
-                                "The reports are at output " + position.output() + ", but the exchange is at " + known.output
-                                        + ". Retry in a moment")
+                                "The reports are at output " + position.output() + ", but the exchange is at "
+                                        + known.output + ". Retry in a moment")
                         .retryAfter(1);
             }
             return known;

@@ -1,4 +1,4 @@
-/** Reads the reports from PostgreSQL. Filters flow in, and tables with decimal numbers flow out. */
+/** Queries reports from PostgreSQL. It takes filters and returns tables with decimal values. */
 @NullMarked
 package dev.bourse.reporting.query;
 

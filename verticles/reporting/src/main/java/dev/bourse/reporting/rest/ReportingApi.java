@@ -62,8 +62,7 @@ public final class ReportingApi {
             return ContractRouter.create(vertx, contract, admission.guard(contract, pools, (operation, context) -> {
                 if (stored.isEmpty() && !inMemory.containsKey(operation)) {
                     throw Problem.of(
-                            ErrorCode.NOT_CONFIGURED,
-                            "This process has no database and only serves /v1/reports/live");
+                            ErrorCode.NOT_CONFIGURED, "This process has no database and only serves /v1/reports/live");
                 }
                 return operations.answer(operation, context);
             }));
@@ -82,7 +81,8 @@ public final class ReportingApi {
             if (role != Role.OPERATOR && role != Role.AUDITOR) {
                 throw Problem.of(
                         ErrorCode.NOT_ALLOWED,
-                        "The " + role.wireName() + " role cannot use this endpoint, which requires operator or auditor");
+                        "The " + role.wireName()
+                                + " role cannot use this endpoint, which requires operator or auditor");
             }
             return handler.answer(request);
         };

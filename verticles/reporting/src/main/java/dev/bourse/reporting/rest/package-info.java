@@ -1,4 +1,4 @@
-/** The REST API of the reports. Requests flow in, and tables as JSON or CSV flow out. */
+/** The reporting REST API, which returns tables as JSON or CSV. */
 @NullMarked
 package dev.bourse.reporting.rest;
 

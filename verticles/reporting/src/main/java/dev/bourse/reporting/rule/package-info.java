@@ -1,6 +1,6 @@
 /**
- * The business rules of the reports that are not SQL: what a trade does to holdings and positions, and when it settles.
- * Trades and calendars flow in, results flow out.
+ * The reporting rules that are not written in SQL. Given a trade and a calendar, they determine the effect on holdings
+ * and positions, and the settlement date.
  */
 @NullMarked
 package dev.bourse.reporting.rule;

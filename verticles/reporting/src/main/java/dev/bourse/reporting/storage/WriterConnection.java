@@ -145,8 +145,8 @@ final class WriterConnection implements ReportDatabase.Connection {
                         call(Statements.DROP_TAX_LOTS, today - retention.age().toDays()))
                 .compose(dropped -> call(
                         Statements.DROP_MARKED_ORDERS, today - retention.age().toDays()))
-                .onFailure(failure -> LOG.warn(
-                        "partition maintenance failed, retrying in an hour: {}", failure.getMessage()))
+                .onFailure(failure ->
+                        LOG.warn("partition maintenance failed, retrying in an hour: {}", failure.getMessage()))
                 .otherwiseEmpty());
     }
 

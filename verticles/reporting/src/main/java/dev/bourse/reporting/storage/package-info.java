@@ -1,6 +1,6 @@
 /**
- * Writes the rows of the reports to PostgreSQL. Batches flow in, one transaction each flows out, and the position of
- * the last output is part of it.
+ * Writes report rows to PostgreSQL. Each batch is committed in one transaction together with the position of its last
+ * output.
  */
 @NullMarked
 package dev.bourse.reporting.storage;

@@ -508,7 +508,8 @@ type=market&quantity=1 | -1116
                 assertThat(each.call("SUBSCRIBE", names).getString("msg")).isNull());
         Messages further = caller.connect("/ws");
 
-        assertThat(further.call("SUBSCRIBE", names).getString("msg")).contains("an IP address can have at most 2048 streams");
+        assertThat(further.call("SUBSCRIBE", names).getString("msg"))
+                .contains("an IP address can have at most 2048 streams");
         assertThat(caller.connect("/ws/ethusdt@trade").next().getInteger("closed"))
                 .isEqualTo(1008);
         full.getFirst().call("UNSUBSCRIBE", names);

@@ -35,7 +35,8 @@ public record CrowdScenario(List<CrowdStock> stocks, CrowdMix mix, List<Scenario
         Set<String> known = stocks.stream().map(CrowdStock::symbol).collect(Collectors.toSet());
         for (String symbol : symbols) {
             if (!known.contains(symbol)) {
-                throw new IllegalArgumentException("the market has no stock " + symbol + ", expected one of " + someSymbols());
+                throw new IllegalArgumentException(
+                        "the market has no stock " + symbol + ", expected one of " + someSymbols());
             }
         }
         return new CrowdScenario(

@@ -1,6 +1,6 @@
 /**
- * Measures how much a market looks like a real one. {@link dev.bourse.simulator.facts.MarketFacts} reads the outputs of
- * the core, and has the {@link dev.bourse.simulator.facts.StylizedFact stylized facts} of each instrument.
+ * Measures how realistic a market is. {@link dev.bourse.simulator.facts.MarketFacts} reads the core's outputs and
+ * computes each instrument's {@link dev.bourse.simulator.facts.StylizedFact stylized facts}.
  */
 @NullMarked
 package dev.bourse.simulator.facts;

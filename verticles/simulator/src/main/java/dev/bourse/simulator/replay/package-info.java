@@ -1,6 +1,6 @@
 /**
- * Plays a recorded market into the order book, where others can trade with it. Events of a recording and outputs of the
- * core flow in, and commands flow out.
+ * Replays a recorded market into the order book so that others can trade against it. It turns recorded events and the
+ * core's outputs into commands.
  */
 @NullMarked
 package dev.bourse.simulator.replay;

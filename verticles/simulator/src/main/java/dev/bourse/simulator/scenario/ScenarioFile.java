@@ -236,7 +236,8 @@ public final class ScenarioFile {
         if (mix.large() + mix.noise() < mix.weights() / 10 || mix.weights() == 0) {
             fields.fault(
                     "noise",
-                    "large and noise must together be at least a tenth of all traders." + " Market makers need them to offload their inventory");
+                    "large and noise must together be at least a tenth of all traders."
+                            + " Market makers need them to offload their inventory");
         }
         return mix;
     }

@@ -1,6 +1,6 @@
 /**
- * Describes a simulated market to those who run it. A scenario in YAML or the instruments of a recording flow in, and
- * the crowd, the listing and the invented companies flow out.
+ * Configures a simulated market. It reads a YAML scenario or a recording's instruments, and produces the simulated
+ * traders, listings and fictional companies.
  */
 @NullMarked
 package dev.bourse.simulator.scenario;

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The claims of docs/guides/simulated-markets.md with many seeds. It prints the figures that the guide shows. The property
- * {@code bourse.crowd.seeds} sets another number of seeds.
+ * The claims of docs/guides/simulated-markets.md with many seeds. It prints the figures that the guide shows. The
+ * property {@code bourse.crowd.seeds} sets another number of seeds.
  */
 @Tag("long")
 class CrowdRealismIT {

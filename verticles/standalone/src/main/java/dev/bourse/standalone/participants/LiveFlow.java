@@ -151,8 +151,7 @@ final class LiveFlow {
             retry = Math.min(2 * retry, MAX_RETRY_MICROS);
             if (!Thread.currentThread().isInterrupted()) {
                 failures++;
-                failureReason =
-                        Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". Retrying";
+                failureReason = Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". Retrying";
                 LOG.warn("restarting the simulated traders in {} ms: {}", pause / 1_000, failure.toString());
                 LOG.debug("cause of the restart", failure);
             }
@@ -170,7 +169,8 @@ final class LiveFlow {
                     .orElse(null);
             ended = session == null;
             failureReason = ended
-                    ? "a split, dividend or tick size change has invalidated the recording's prices." + " Replay it in a new directory"
+                    ? "a split, dividend or tick size change has invalidated the recording's prices."
+                            + " Replay it in a new directory"
                     : "";
             entries.increment();
         } finally {

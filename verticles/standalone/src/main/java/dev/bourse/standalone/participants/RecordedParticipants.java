@@ -51,7 +51,8 @@ final class RecordedParticipants implements Participants {
     public Optional<OrderFlow> join(FlowMarket.Entry entry) {
         if (!entry.adjusted().isEmpty()) {
             LOG.warn(
-                    "stopped replaying the recording, because a split, dividend or tick size" + " change has invalidated its prices in {}. Replay it in a new directory",
+                    "stopped replaying the recording, because a split, dividend or tick size"
+                            + " change has invalidated its prices in {}. Replay it in a new directory",
                     entry.adjusted());
             return Optional.empty();
         }

@@ -1,6 +1,6 @@
 /**
- * Runs the other traders of a simulated market by the wall clock: the crowd, or a recording. It lists their instruments
- * and pays for their accounts. The outputs of the exchange flow in, and commands and news flow out.
+ * Runs the simulated traders or a recording in real time, after listing their instruments and funding their accounts.
+ * It reads the exchange's outputs, and sends commands and news.
  */
 @NullMarked
 package dev.bourse.standalone.participants;

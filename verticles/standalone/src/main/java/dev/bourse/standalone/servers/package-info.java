@@ -1,6 +1,6 @@
 /**
- * Starts the Redis and PostgreSQL servers that the settings do not name. Settings flow in, the servers' addresses flow
- * out to the other groups.
+ * Starts local Redis and PostgreSQL servers unless external ones are configured, and passes their addresses to the
+ * other groups.
  */
 @NullMarked
 package dev.bourse.standalone.servers;

@@ -1,6 +1,6 @@
 /**
- * A simulated bank and a simulated identity service for {@code ./bourse run}. The gateway's webhooks flow in, and
- * answers flow out by REST after a moment. Settings make each service slow, failing or absent.
+ * A simulated bank and identity service for {@code ./bourse run}. They receive the gateway's webhooks and respond over
+ * REST after a short delay. Each service can be configured to be slow, failing or absent.
  */
 @NullMarked
 package dev.bourse.standalone.services;

@@ -1,6 +1,6 @@
 /**
- * Runs the exchange for {@code ./bourse run} in one process, with its gateway, market data, reporting and simulated
- * participants. Settings flow in. Trades flow out to the analysis.
+ * Runs the exchange for {@code ./bourse run} in one process with its gateway, market data, reporting and simulated
+ * traders. Its trades feed the signal pipeline.
  */
 @NullMarked
 package dev.bourse.standalone.trading;

@@ -1,6 +1,6 @@
 /**
- * Bars with open, high, low, close, volume and trades over the periods of a market calendar. Ticks flow in, in any
- * order within the lateness. Bars are read out.
+ * Aggregates ticks into OHLCV bars with trade counts, aligned to a market calendar. Ticks may arrive out of order
+ * within the allowed lateness.
  */
 @NullMarked
 package dev.bourse.state.bar;

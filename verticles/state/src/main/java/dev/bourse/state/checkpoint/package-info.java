@@ -1,6 +1,6 @@
 /**
- * The checkpoints of a partition's state: when one is due, and its format. Applied ticks flow in, bytes flow out. No
- * clocks, threads or frameworks.
+ * Decides from the applied ticks when a partition needs a checkpoint, and serializes its state. It uses no clocks,
+ * threads or frameworks.
  */
 @NullMarked
 package dev.bourse.state.checkpoint;

@@ -101,7 +101,8 @@ public final class TopicCalculator {
             Optional<BigDecimal> value = formula.value(this);
             if (value.isEmpty() || value.get().abs().compareTo(MAX_VALUE) > 0) {
                 closes.remove(symbol);
-                undefined.accept(symbol, value.isEmpty() ? reason : "its magnitude exceeds " + MAX_VALUE.toBigInteger());
+                undefined.accept(
+                        symbol, value.isEmpty() ? reason : "its magnitude exceeds " + MAX_VALUE.toBigInteger());
                 return Optional.empty();
             }
             BigDecimal rounded = value.get().setScale(MAX_DECIMALS, RoundingMode.HALF_EVEN);

@@ -1,6 +1,6 @@
 /**
- * Derived topics: the index, spreads, pairs, baskets, sectors and ratings. Each partition notes the closing prices of
- * its instruments. One calculator turns those of all partitions into ticks of the topics.
+ * Computes derived topics: the index, spreads, pairs, baskets, sectors and ratings. Each partition records its
+ * instruments' closing prices, and a single calculator combines them into ticks for the topics.
  */
 @NullMarked
 package dev.bourse.state.derived;

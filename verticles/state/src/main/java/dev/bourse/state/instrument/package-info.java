@@ -1,6 +1,6 @@
 /**
- * The state of one instrument in event time: last ticks, averages, session, bars and lookbacks. Ticks flow in, state
- * records flow out.
+ * Maintains one instrument's state in event time: recent ticks, averages, session values, bars and lookbacks. It
+ * consumes ticks and produces state records.
  */
 @NullMarked
 package dev.bourse.state.instrument;

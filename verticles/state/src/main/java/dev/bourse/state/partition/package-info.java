@@ -1,6 +1,6 @@
 /**
- * The states of one partition's instruments, with counters and snapshots. Tick batches flow in, state batches flow out.
- * No clocks, threads or frameworks.
+ * Holds one partition's instrument states, with counters and snapshots. It turns tick batches into state batches,
+ * without clocks, threads or frameworks.
  */
 @NullMarked
 package dev.bourse.state.partition;

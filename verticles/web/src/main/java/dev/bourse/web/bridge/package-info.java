@@ -1,6 +1,6 @@
 /**
- * The sockets of the browsers. Messages in the protocol of the event bus bridge flow in, and those that the page does
- * not need are rejected. Replies and frames flow out.
+ * Handles browser sockets using the event bus bridge protocol. It accepts only the messages that the web UI needs, and
+ * sends replies and frames.
  */
 @NullMarked
 package dev.bourse.web.bridge;

@@ -1,6 +1,6 @@
 /**
- * The charts that clients display, one for each instrument and period. Bars from the owners of the states flow in. Bars
- * that changed since a client's last frame flow out.
+ * Maintains the charts that clients have open, one per instrument and period. It fetches bars from the partition
+ * owners, and sends each client the bars that changed since its last frame.
  */
 @NullMarked
 package dev.bourse.web.chart;

@@ -75,7 +75,8 @@ final class Chat {
                         .filter(queue -> queue.room().isOwnedBy(owner))
                         .count()
                 >= MAX_OWN_ROOMS) {
-            throw Problem.of(ErrorCode.CHAT_LIMIT, "A user can own at most " + MAX_OWN_ROOMS + " rooms. Leave one first");
+            throw Problem.of(
+                    ErrorCode.CHAT_LIMIT, "A user can own at most " + MAX_OWN_ROOMS + " rooms. Leave one first");
         }
         if (queues.size() > maxRooms) {
             throw Problem.of(ErrorCode.CHAT_LIMIT, "The chat is limited to " + maxRooms + " rooms");
@@ -103,9 +104,7 @@ final class Chat {
     Future<RoomQueue> add(String id, String member, String caller) {
         return cache.get(USER + member).compose(seen -> {
             if (seen.isEmpty()) {
-                throw Problem.of(
-                                ErrorCode.UNKNOWN_USER,
-                                "No verified user named " + member + " has opened the chat")
+                throw Problem.of(ErrorCode.UNKNOWN_USER, "No verified user named " + member + " has opened the chat")
                         .field("user");
             }
             return change(id, new Content(caller, Kind.ADDED, "", member), room -> room.with(member, caller));

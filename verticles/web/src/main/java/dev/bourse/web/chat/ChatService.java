@@ -97,8 +97,8 @@ public final class ChatService {
         this.waker = new OnDemandTimer(context, WAKE_MILLIS, this::wake);
         this.sessions = new SessionReader(options.gatewayKey(), clock::ageMillis);
         this.sent = node.telemetry().counter("chat.messages", "Chat messages acknowledged by this process");
-        this.failures =
-                node.telemetry().counter("chat.failures", "Requests rejected because the chat was full or its cache was unavailable");
+        this.failures = node.telemetry()
+                .counter("chat.failures", "Requests rejected because the chat was full or its cache was unavailable");
     }
 
     /** Completes when users and rooms are loaded. */

@@ -86,7 +86,9 @@ final class RoomQueue {
                 .filter(message -> message.content().user().equals(text.user()))
                 .findAny();
         if (earlier.isPresent() && !earlier.get().content().equals(text)) {
-            throw Problem.of(ErrorCode.INVALID_FIELD, "id must be unique, but '" + text.id() + "' belongs to another message")
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "id must be unique, but '" + text.id() + "' belongs to another message")
                     .field("id");
         }
         return earlier;

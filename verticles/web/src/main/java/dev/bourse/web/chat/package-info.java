@@ -1,6 +1,6 @@
 /**
- * The chat of a desk, see {@code docs/guides/chat.md}. Messages of signed-in users go into the queue of their room, and
- * come out at every web process. Users and rooms are in the cluster's cache, so no process owns any of them.
+ * The trading desk chat, described in {@code docs/guides/chat.md}. Messages from logged-in users are queued per room
+ * and delivered to every web process. Users and rooms live in the cluster cache, so no single process owns them.
  */
 @NullMarked
 package dev.bourse.web.chat;

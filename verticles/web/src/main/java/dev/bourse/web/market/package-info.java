@@ -1,6 +1,6 @@
 /**
- * The newest state of every instrument and the newest signals. Batches flow in from the cluster's thread through a
- * {@code ConflatingBuffer}. Rows, sorted rows and signals flow out to the clients' views.
+ * Holds the latest signals and each instrument's latest state. Batches arrive from the cluster thread through a {@code
+ * ConflatingBuffer}, and client views read rows, sorted lists and signals from here.
  */
 @NullMarked
 package dev.bourse.web.market;

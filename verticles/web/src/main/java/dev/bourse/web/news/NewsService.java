@@ -121,7 +121,8 @@ public final class NewsService {
                 .filter(header -> header.startsWith(BEARER))
                 .flatMap(header -> options.tokens().vendor(header.substring(BEARER.length())))
                 .orElseThrow(() -> Problem.of(
-                                ErrorCode.NOT_AUTHENTICATED, "This endpoint requires a token from the news.tokens setting")
+                                ErrorCode.NOT_AUTHENTICATED,
+                                "This endpoint requires a token from the news.tokens setting")
                         .field("Authorization"));
         NewsItem item = NewsItem.of(new JsonObject(Objects.requireNonNull(request.body())).put("vendor", vendor));
         if (item.time() / 1_000 > node.clock().millis() + AHEAD_MILLIS) {

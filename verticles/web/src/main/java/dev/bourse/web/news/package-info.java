@@ -1,7 +1,4 @@
-/**
- * News about instruments. Items of vendors flow into the cluster, and from there into every web process, which lists
- * them by instrument.
- */
+/** Distributes vendors' news items through the cluster to every web process, which indexes them by instrument. */
 @NullMarked
 package dev.bourse.web.news;
 

@@ -69,8 +69,7 @@ public final class OwnerQueries {
         this.maxInFlight = limits.maxInFlight();
         this.latency = telemetry.hop("web.query");
         this.failures = telemetry.counter("web.query.failures", "Failed queries to partition owners");
-        this.retries =
-                telemetry.counter("web.query.retries", "Queries retried because the partition changed owner");
+        this.retries = telemetry.counter("web.query.retries", "Queries retried because the partition changed owner");
     }
 
     /** Too many queries are in flight. */

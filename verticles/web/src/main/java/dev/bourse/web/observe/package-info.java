@@ -1,6 +1,6 @@
 /**
- * The part of the web group that belongs to the cluster. States and signals of all partitions flow in and go to the
- * clients' thread. Queries flow out to the owners of states and signals, and their answers flow in.
+ * Connects the web group to the cluster. It passes states and signals from all partitions to the client thread, and
+ * forwards queries to the partition owners.
  */
 @NullMarked
 package dev.bourse.web.observe;

@@ -1,6 +1,6 @@
 /**
- * One address for the API of all groups. Calls and WebSockets of clients flow in, and responses of the groups flow out.
- * Nothing is stored: a slow client slows down the sender.
+ * A reverse proxy that exposes every group's REST and WebSocket API at one address. Responses are streamed, so a slow
+ * client applies backpressure to the sender.
  */
 @NullMarked
 package dev.bourse.web.proxy;

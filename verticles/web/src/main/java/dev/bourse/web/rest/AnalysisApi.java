@@ -385,7 +385,8 @@ public final class AnalysisApi {
             if (!condition.containsKey(subject) || (condition.containsKey("scan") && condition.size() > 2)) {
                 throw Problem.of(
                                 ErrorCode.INVALID_FIELD,
-                                "A condition without a symbol must have type" + " scan, a scan expression and no other fields")
+                                "A condition without a symbol must have type"
+                                        + " scan, a scan expression and no other fields")
                         .field("conditions");
             }
             conditions.add(new Api.MarketCondition(condition));

@@ -1,4 +1,4 @@
-/** The REST API of the analysis. Requests flow in. JSON documents or RFC 9457 problem details flow out. */
+/** The signal service's REST API. It responds with JSON or RFC 9457 problem details. */
 @NullMarked
 package dev.bourse.web.rest;
 

@@ -1,6 +1,6 @@
 /**
- * Runs the scans of pages and alerts over the newest states of all instruments. The text of a scan goes in, and its
- * best matches come out. Users take turns, and the work of each and of all together is bounded.
+ * Evaluates scan expressions for the web UI and alerts against the latest states, and returns the top matches. Users
+ * are served in turn, and both per-user and total work are bounded.
  */
 @NullMarked
 package dev.bourse.web.scan;

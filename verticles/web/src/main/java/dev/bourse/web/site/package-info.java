@@ -1,6 +1,6 @@
 /**
- * The files of the page and the security checks of all requests. Files of the class path flow in at the start.
- * Responses flow out from memory.
+ * Serves the web UI's static files and applies security checks to every request. Files are loaded from the class path
+ * at startup and served from memory.
  */
 @NullMarked
 package dev.bourse.web.site;

@@ -41,7 +41,8 @@ public final class StorageVerticle extends VerticleBase {
         maps = List.of(
                 new MapWriteBehind("chat", node.chat().on(context), database.pool()),
                 new MapWriteBehind("news", node.news().on(context), database.pool()));
-        node.telemetry().gauge("web.unstored", "Chat and news changes waiting to be written to PostgreSQL", () -> waiting);
+        node.telemetry()
+                .gauge("web.unstored", "Chat and news changes waiting to be written to PostgreSQL", () -> waiting);
         node.telemetry().gauge("web.storing", "1 if chat and news are copied to PostgreSQL", () -> failing ? 0 : 1);
         return Future.all(maps.stream().map(MapWriteBehind::follow).toList()).compose(following -> {
             failing = true;
@@ -49,7 +50,8 @@ public final class StorageVerticle extends VerticleBase {
             // A first start creates the database and its table, so it takes a while before waiting is a fault.
             vertx.setTimer(LONGEST_START_MILLIS, late -> {
                 if (!loaded) {
-                    LOG.warn("chat and news are running without PostgreSQL, and" + " will load stored messages once it is reachable");
+                    LOG.warn("chat and news are running without PostgreSQL, and"
+                            + " will load stored messages once it is reachable");
                 }
             });
             return next().timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)

@@ -1,6 +1,6 @@
 /**
- * The copy of chat and news in PostgreSQL, so that they are in the backup. Changes of the cluster's maps flow in, and
- * stored texts flow back into an empty cluster.
+ * Copies chat and news from the cluster's maps to PostgreSQL so that backups include them, and loads them back when the
+ * cluster starts empty.
  */
 @NullMarked
 package dev.bourse.web.storage;

@@ -87,8 +87,8 @@ final class Subscriber {
         } else if (after.isPresent() || !ofEngine.equals(engine)) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "An additional signal subscription must omit after" + " and use the same engine as the first: "
-                                    + engine.orElse("none"))
+                            "An additional signal subscription must omit after"
+                                    + " and use the same engine as the first: " + engine.orElse("none"))
                     .field(after.isPresent() ? "after" : "engine");
         }
         return cursor.toString();

@@ -1,6 +1,6 @@
 /**
- * The WebSocket on which programs subscribe to the analysis by patterns of symbols. The market view, the log of signals
- * and news flow in. Each client gets the part that it has selected, as fast as it reads.
+ * The WebSocket API through which clients subscribe to the signal pipeline by symbol pattern. It filters states,
+ * signals and news for each client, and sends them as fast as the client reads.
  */
 @NullMarked
 package dev.bourse.web.stream;

@@ -1,6 +1,6 @@
 /**
- * The view of each client and its next frame. Views and acknowledgements flow in. Frames flow out, at the speed of each
- * client.
+ * Tracks what each client is displaying and builds its next frame. The client's acknowledgements control the frame
+ * rate.
  */
 @NullMarked
 package dev.bourse.web.view;

@@ -1,6 +1,6 @@
 /**
- * The order book of one instrument as the public sees it, its indicative auction price, and the decimals of its prices
- * and quantities. Order events flow in. Best prices, price levels and orders flow out.
+ * The public view of an instrument's order book, including its indicative auction price and its price and quantity
+ * decimals. It consumes order events and exposes best prices, price levels and individual orders.
  */
 @NullMarked
 package dev.bourse.exchange.book;

@@ -60,7 +60,8 @@ public final class FallbackTransport implements SequencerTransport {
             return true;
         }
         if (relayConnecting && connectRelay(messages, now)) {
-            LOG.warn("the leader, node {}, is not directly reachable, relaying through node {}", relay().leader(), node);
+            LOG.warn(
+                    "the leader, node {}, is not directly reachable, relaying through node {}", relay().leader(), node);
             // The leader refuses a client's older session, so the next direct session must be newer than the relayed
             // one.
             direct.disconnect();

@@ -1,7 +1,7 @@
 /**
- * Sends commands to the sequencer and delivers each answer exactly once. If an answer does not arrive in time, the
- * outcome is reported as unknown. The client finds the leader, sends unanswered commands again after a failover, and
- * applies back-pressure if too many are unanswered.
+ * Sends commands to the sequencer and delivers each response exactly once, or reports an unknown outcome on timeout.
+ * The client discovers the leader, resends pending commands after a failover, and applies backpressure when too many
+ * are in flight.
  */
 @NullMarked
 package dev.bourse.exchange.client;

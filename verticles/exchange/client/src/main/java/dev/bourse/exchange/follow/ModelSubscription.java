@@ -392,8 +392,8 @@ public final class ModelSubscription implements AutoCloseable {
         if (!(place instanceof Timelines.Abandoned branch)) {
             return false;
         }
-        String what = "a restore discarded outputs " + (branch.fork() + 1) + " to " + last + ", and the nodes are running "
-                + now.describe();
+        String what = "a restore discarded outputs " + (branch.fork() + 1) + " to " + last
+                + ", and the nodes are running " + now.describe();
         follower.onAbandoned(what);
         LOG.warn("{}. Restarting model {}", what, snapshots.kind());
         restart();
@@ -508,8 +508,7 @@ public final class ModelSubscription implements AutoCloseable {
             stage = new Rejected(snapshot, "received output " + number + " instead of its last output " + last);
         } else if (!snapshot.follows(buffer, offset, length)) {
             stage = new Rejected(
-                    snapshot,
-                    "output " + number + " does not match, so the snapshot belongs to another exchange");
+                    snapshot, "output " + number + " does not match, so the snapshot belongs to another exchange");
         } else {
             try {
                 begin(

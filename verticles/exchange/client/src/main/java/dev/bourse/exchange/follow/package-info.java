@@ -1,6 +1,6 @@
 /**
- * Runs models of the exchange's outputs. Outputs flow in, and other threads query the model. After a restart, a model
- * continues from its newest snapshot, from output 1, or from the state of the exchange.
+ * Hosts read models, which consume the exchange's outputs and serve queries from other threads. After a restart, a
+ * model resumes from its latest snapshot, from output 1, or from the exchange's state.
  */
 @NullMarked
 package dev.bourse.exchange.follow;

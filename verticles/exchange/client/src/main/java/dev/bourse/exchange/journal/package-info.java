@@ -1,6 +1,6 @@
 /**
- * Replays the journal, which is the log of the cluster. A snapshot and the messages after it flow in, from files or
- * from a node. The state of the exchange and its verified outputs flow out.
+ * Replays the journal, which is the cluster's replicated log. It reads a snapshot and the subsequent messages from
+ * files or from a node, and reproduces the exchange's state and verified outputs.
  */
 @NullMarked
 package dev.bourse.exchange.journal;

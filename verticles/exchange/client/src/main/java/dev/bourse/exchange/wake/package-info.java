@@ -1,6 +1,6 @@
 /**
- * Lets the threads around a media driver sleep until there is work. Aeron's shared memory has no notification of new
- * messages, so a writer wakes its reader, or does the reader's work itself.
+ * Lets the threads that use a media driver sleep while idle. Aeron's shared memory does not signal new messages, so a
+ * writer either wakes its reader or does the reader's work itself.
  */
 @NullMarked
 package dev.bourse.exchange.wake;

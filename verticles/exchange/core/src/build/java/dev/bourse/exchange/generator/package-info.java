@@ -1,6 +1,6 @@
 /**
- * Generates the code around the codecs of the SBE tool: what writes, dispatches and receives each command and output.
- * The file {@code core.xml} flows in, and sources of the package {@code protocol} flow out. The build runs these files
- * without compiling them first, so they use nothing but the JDK.
+ * Generates the code that writes, dispatches and receives commands and outputs on top of the SBE codecs. It reads
+ * {@code core.xml} and writes sources for the {@code protocol} package. The build runs these files directly from
+ * source, so they can only depend on the JDK.
  */
 package dev.bourse.exchange.generator;

@@ -1,7 +1,6 @@
 /**
- * Accounts with their verification state, balances per asset, and the arithmetic of values and fees. Changes of
- * accounts and balances flow in, and reasons for rejections flow out. The data is in flat tables that belong to the
- * core's thread.
+ * Stores accounts, their verification status and their balances, and calculates values and fees. It applies account and
+ * balance changes or returns a reject reason. The data lives in flat tables owned by the core's thread.
  */
 @NullMarked
 package dev.bourse.exchange.account;

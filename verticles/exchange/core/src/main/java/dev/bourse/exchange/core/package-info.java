@@ -1,8 +1,8 @@
 /**
- * The business logic of the exchange as a deterministic state machine, with accounts, risk limits and order books. SBE
- * commands with the time of the log flow into {@link dev.bourse.exchange.core.ExchangeCore#apply apply}, and numbered
- * SBE outputs flow out. The package has no thread, clock, file or random source, so the same commands always give the
- * same outputs and the same state. The work is done by the layers in its subpackages.
+ * The exchange's business logic, implemented as a deterministic state machine whose layers are the subpackages. {@link
+ * dev.bourse.exchange.core.ExchangeCore#apply apply} takes an SBE command with its log timestamp and emits numbered SBE
+ * outputs. The core uses no threads, clocks, files or external randomness, so the same commands always produce the same
+ * outputs and state.
  */
 @NullMarked
 package dev.bourse.exchange.core;

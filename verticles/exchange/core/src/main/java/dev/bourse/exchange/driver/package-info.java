@@ -1,6 +1,6 @@
 /**
- * Runs a core in the caller's thread, without a journal. Commands and the time flow in, and outputs flow out.
- * Simulations, the sandbox, the check of a market file and tests all run their exchange in this way.
+ * Runs a core on the caller's thread without a journal. The caller supplies commands and the time, and receives
+ * outputs. Simulations, the sandbox, market file validation and tests all use this driver.
  */
 @NullMarked
 package dev.bourse.exchange.driver;

@@ -1,7 +1,6 @@
 /**
- * What an account is worth, and how much of that its positions and orders need as margin. Balances, open orders and
- * prices flow in, and amounts of one currency flow out. The core decides with these amounts, and its readers calculate
- * the same ones to show them.
+ * Calculates an account's equity and margin requirements in one currency from its balances, open orders and prices. The
+ * core enforces these figures, and read models calculate the same figures for display.
  */
 @NullMarked
 package dev.bourse.exchange.margin;

@@ -1,8 +1,8 @@
 /**
- * The matching engine, with one order book per instrument and its matching policy. Commands flow into an
- * {@link dev.bourse.exchange.matching.OrderBook}, and the events of a
- * {@link dev.bourse.exchange.matching.MatchListener} flow out before the command returns. The package has no clock,
- * thread, file or random source, and allocates nothing once its arrays have grown.
+ * The matching engine, with one order book and matching policy per instrument. An {@link
+ * dev.bourse.exchange.matching.OrderBook} executes each command and reports the resulting events synchronously to a
+ * {@link dev.bourse.exchange.matching.MatchListener}. It uses no clocks, threads, files or randomness, and stops
+ * allocating once its arrays have grown.
  */
 @NullMarked
 package dev.bourse.exchange.matching;

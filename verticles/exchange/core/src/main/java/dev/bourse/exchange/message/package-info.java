@@ -1,7 +1,4 @@
-/**
- * Writes commands of the exchange core's protocol, and converts messages into text. Values or SBE bytes flow in, and
- * SBE bytes or text flow out. The codecs are generated.
- */
+/** Encodes the core's commands as SBE and formats SBE messages as text, using the generated codecs. */
 @NullMarked
 package dev.bourse.exchange.message;
 

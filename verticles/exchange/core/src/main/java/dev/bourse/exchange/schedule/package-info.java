@@ -1,6 +1,6 @@
 /**
- * Schedules the exchange's trading days. A calendar and the planned transitions of the core flow in. Commands with
- * times in UTC flow out.
+ * Schedules the exchange's trading days. It compares a calendar with the transitions that the core has already planned,
+ * and produces commands with UTC times.
  */
 @NullMarked
 package dev.bourse.exchange.schedule;

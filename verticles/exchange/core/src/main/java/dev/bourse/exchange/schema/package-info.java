@@ -1,6 +1,6 @@
 /**
- * Knows which fields each version of the core's messages has. Messages of any version flow in, and their lengths and
- * complete messages flow out.
+ * Describes the fields in each version of the core's messages. Given a message of any version, it determines the length
+ * and fills in missing fields.
  */
 @NullMarked
 package dev.bourse.exchange.schema;

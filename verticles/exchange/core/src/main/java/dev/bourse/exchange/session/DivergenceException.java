@@ -10,6 +10,7 @@ public final class DivergenceException extends RuntimeException {
     /** @param how says what differs */
     public DivergenceException(long command, long output, String how) {
         super("output " + output + " of command " + command + " differs from the recorded one: " + how
-                + ". This build of Bourse applies different rules from the build that wrote the journal." + " Run that build instead");
+                + ". This build of Bourse applies different rules from the build that wrote the journal."
+                + " Run that build instead");
     }
 }

@@ -1,7 +1,7 @@
 /**
- * The layer between the log and the core. Batches of commands from many clients flow in, and the core's outputs and the
- * answers for each client flow out. If a client repeats a command after a failover, it gets the first answer again, and
- * the command is not applied twice.
+ * Sits between the log and the core, applying command batches from many clients and producing outputs and per-client
+ * responses. Retries are idempotent: a command that is resent after a failover returns the original response and is not
+ * applied again.
  */
 @NullMarked
 package dev.bourse.exchange.session;

@@ -1,6 +1,6 @@
 /**
- * A trading session made by a seeded generator, for benchmarks, tests and demonstrations. Settings and the outputs of a
- * core flow in. Commands flow out, first those that set the exchange up.
+ * Generates a seeded trading session for benchmarks, tests and demos. It emits the commands that set up the exchange,
+ * then trading commands based on the core's outputs.
  */
 @NullMarked
 package dev.bourse.exchange.simulation;

@@ -1,6 +1,6 @@
 /**
- * The forms in which the exchange and its models keep a {@link dev.bourse.market.snapshot.Snapshot}: a stream of blocks
- * with version and checksums, or only a hash of the state.
+ * Encodes a {@link dev.bourse.market.snapshot.Snapshot} of the exchange or a read model, either as a versioned stream
+ * of checksummed blocks or as a state hash.
  */
 @NullMarked
 package dev.bourse.exchange.snapshot;

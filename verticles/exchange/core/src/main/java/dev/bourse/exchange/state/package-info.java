@@ -1,6 +1,6 @@
 /**
- * The inputs of a model of the exchange. The state of the core after an output flows in first, or a saved model, and
- * then all later outputs by their kind. The model answers the queries of its owner.
+ * Defines the inputs to a read model. A model starts from the core's state at a given output or from a saved model,
+ * then receives every later output, dispatched by type.
  */
 @NullMarked
 package dev.bourse.exchange.state;

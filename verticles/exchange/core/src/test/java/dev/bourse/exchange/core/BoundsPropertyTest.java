@@ -41,8 +41,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 /**
- * Checks the table in docs/concepts/resource-limits.md. The instrument has a small budget, so that floods which are cheap to
- * test are far larger than it.
+ * Checks the table in docs/concepts/resource-limits.md. The instrument has a small budget, so that floods which are
+ * cheap to test are far larger than it.
  */
 class BoundsPropertyTest {
     private static final Bounds TIGHT = new Bounds(0, 100, 20, 10, 4);

@@ -136,7 +136,8 @@ public record ArchiveContents(
 
     private static Segment file(Path folder, String[] words, int at, Optional<StreamLayout> layout) throws IOException {
         if (!words[at].matches("(journal|snapshots)/\\w[\\w.-]*")) {
-            throw new IOException("the index of " + folder + " refers to file '" + words[at] + "', which is outside the archive");
+            throw new IOException(
+                    "the index of " + folder + " refers to file '" + words[at] + "', which is outside the archive");
         }
         long base = Long.parseLong(words[at + 1]);
         long length = Long.parseLong(words[at + 2]);

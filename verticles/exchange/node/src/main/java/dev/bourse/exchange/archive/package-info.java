@@ -1,6 +1,6 @@
 /**
- * Archives the journal outside of the node, and restores from the archive. A node's journal and snapshots flow in
- * before the node deletes them. The commands of any day, or a new node's directory, flow out.
+ * Copies a node's journal and snapshots to an external archive before the node deletes them. From the archive, it can
+ * replay any day's commands or restore a node directory.
  */
 @NullMarked
 package dev.bourse.exchange.archive;

@@ -25,7 +25,10 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code match FILE}: applies a command file to an empty order book and writes the results. */
 @Command(
         name = "match",
-        description = {"Applies a file of order commands to an empty order book.", "Files ending in .gz are gzip-compressed."})
+        description = {
+            "Applies a file of order commands to an empty order book.",
+            "Files ending in .gz are gzip-compressed."
+        })
 public final class MatchTool implements Callable<Integer> {
 
     @Parameters(paramLabel = "FILE", description = "The command file, .csv or .csv.gz.")

@@ -1,7 +1,6 @@
 /**
- * Runs files of order commands through an order book. A file with the columns
- * {@code seq,command,orderId,uid,side,type,price,size,reserveBidPrice} flows in. The trades, the final book and
- * checkpoints with a digest of the book flow out as lines of text.
+ * Runs a command file with the columns {@code seq,command,orderId,uid,side,type,price,size,reserveBidPrice} through an
+ * order book. It writes the trades, the final book and checkpoints with a book digest as text.
  */
 @NullMarked
 package dev.bourse.exchange.commandfile;

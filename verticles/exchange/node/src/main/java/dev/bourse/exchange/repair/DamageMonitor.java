@@ -185,8 +185,7 @@ final class DamageMonitor {
         if (self.members() == 1
                 && inventory.recording(damage.recording()).orElseThrow().isOutputs()) {
             lists.note(damage);
-            components.end(
-                    new StartFailure(damage.getMessage() + ". Restart the node to rebuild the outputs"));
+            components.end(new StartFailure(damage.getMessage() + ". Restart the node to rebuild the outputs"));
         }
     }
 

@@ -120,8 +120,8 @@ final class FolderCheck {
         }
         store(kept);
         seal.note(Damage.NO_RECORDING, 0);
-        repaired.accept(damage.getMessage() + ". The outputs will be rebuilt from position " + start
-                + " of the journal" + (reaches ? "" : ", and readers will fetch older ones from another node or the archive"));
+        repaired.accept(damage.getMessage() + ". The outputs will be rebuilt from position " + start + " of the journal"
+                + (reaches ? "" : ", and readers will fetch older ones from another node or the archive"));
     }
 
     /** Returns null if the node has nothing. */

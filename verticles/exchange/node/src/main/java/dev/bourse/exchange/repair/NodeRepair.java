@@ -261,7 +261,9 @@ public final class NodeRepair implements AutoCloseable {
     private static String need(FolderCheck.Finding found) {
         return found.damage() != null
                 ? String.valueOf(found.damage().getMessage())
-                : found.isEmpty() ? "it has no journal" : "the other nodes have deleted the part of the journal that it is missing";
+                : found.isEmpty()
+                        ? "it has no journal"
+                        : "the other nodes have deleted the part of the journal that it is missing";
     }
 
     /** @param needed whether a copy with damaged files left out is better than none */
@@ -306,12 +308,7 @@ public final class NodeRepair implements AutoCloseable {
         Checked state = check();
         counts.copies.incrementAndGet();
         wasStuck = false;
-        LOG.warn(
-                "node {} replaced its files with {} kB from node {}, because {}",
-                self.node(),
-                bytes >> 10,
-                node,
-                why);
+        LOG.warn("node {} replaced its files with {} kB from node {}, because {}", self.node(), bytes >> 10, node, why);
         if (state.finding().damage() == null) {
             launch(state);
         }
@@ -353,7 +350,9 @@ public final class NodeRepair implements AutoCloseable {
         if (other.isPresent()) {
             throw new StartFailure(self.directory() + " does not match the other nodes: it has "
                     + own.head().describeOrigin() + ", but node " + other.get().node() + " has "
-                    + other.get().head().describeOrigin() + ". If the other nodes are correct, move the directory aside and restart this node." + " Otherwise, restore all nodes from the same backup");
+                    + other.get().head().describeOrigin()
+                    + ". If the other nodes are correct, move the directory aside and restart this node."
+                    + " Otherwise, restore all nodes from the same backup");
         }
         return survey.ofSameOrigin(own);
     }
@@ -365,8 +364,9 @@ public final class NodeRepair implements AutoCloseable {
     private void requireSameSecrets(PeerSurvey survey) {
         Optional<ProcessRole> wrong = survey.wrongSecret();
         if (wrong.isPresent() && !hasComparedSecrets) {
-            throw new StartFailure(
-                    self.secrets().resolve(wrong.get().file()) + " is damaged or was replaced: the other nodes have a different secret." + " Copy the file from one of them and restart this node");
+            throw new StartFailure(self.secrets().resolve(wrong.get().file())
+                    + " is damaged or was replaced: the other nodes have a different secret."
+                    + " Copy the file from one of them and restart this node");
         }
         hasComparedSecrets |= survey.otherSecrets().size() == self.members() - 1;
     }
@@ -492,7 +492,8 @@ public final class NodeRepair implements AutoCloseable {
             String what = switch (progress.election()) {
                 case INIT -> "loading its snapshot";
                 case LEADER_REPLAY, FOLLOWER_REPLAY -> "replaying its journal, at position " + progress.committed();
-                default -> behind < 0 ? "no leader has been elected" : "catching up, " + behind + " bytes behind the leader";
+                default ->
+                    behind < 0 ? "no leader has been elected" : "catching up, " + behind + " bytes behind the leader";
             };
             return Optional.of(what + " (" + progress.election() + ")");
         }

@@ -155,7 +155,8 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
                 reports.stream().filter(report -> report.inventory() != null).toList();
         int needed = members - majority() + 1;
         if (own.hasNothing() && reports.stream().allMatch(NodeReport::hasNothing)) {
-            return new Wait("a new exchange starts only when all " + members + " nodes are reachable" + describe(), false);
+            return new Wait(
+                    "a new exchange starts only when all " + members + " nodes are reachable" + describe(), false);
         }
         if (witnesses.size() < needed) {
             return new Wait(

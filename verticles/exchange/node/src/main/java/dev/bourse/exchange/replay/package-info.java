@@ -1,6 +1,6 @@
 /**
- * The command {@code replay}. A journal flows in, from an archive or from the directory of a node. Its outputs and the
- * state of the exchange after any command flow out, as text.
+ * Implements the {@code replay} command. It reads a journal from an archive or a node directory, and prints the outputs
+ * and the exchange's state after any command.
  */
 @NullMarked
 package dev.bourse.exchange.replay;

@@ -132,7 +132,8 @@ final class ClockWatch {
             case DIFFERS -> LOG.warn("the clock is {} the exchange's time", difference);
             case REFUSED ->
                 LOG.error(
-                        "the clock is {} the exchange's time and is being ignored. Correct the clock." + " If it is already correct, confirm it with {}",
+                        "the clock is {} the exchange's time and is being ignored. Correct the clock."
+                                + " If it is already correct, confirm it with {}",
                         difference,
                         confirmation(clock.nanos()));
         }

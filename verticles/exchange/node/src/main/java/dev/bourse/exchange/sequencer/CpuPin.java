@@ -106,7 +106,7 @@ final class CpuPin {
     }
 
     private static String refusal(int cpu, IOException cause) {
-        return "exchange.matching-cpu must be an online CPU that this process may use, but is " + cpu
-                + " (" + cause.getMessage() + ")";
+        return "exchange.matching-cpu must be an online CPU that this process may use, but is " + cpu + " ("
+                + cause.getMessage() + ")";
     }
 }

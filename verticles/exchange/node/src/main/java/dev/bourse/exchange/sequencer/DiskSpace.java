@@ -27,7 +27,8 @@ final class DiskSpace {
         try {
             if (free(options) < options.journal().minimumFreeBytes() && SetAside.discard(options.directory())) {
                 LOG.warn(
-                        "node {} deleted the files set aside by earlier repairs, because its disk is full", options.node());
+                        "node {} deleted the files set aside by earlier repairs, because its disk is full",
+                        options.node());
             }
         } catch (IOException undeletable) {
             LOG.debug("node {} cannot delete the files set aside by earlier repairs", options.node(), undeletable);

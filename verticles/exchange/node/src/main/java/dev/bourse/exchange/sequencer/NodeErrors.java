@@ -149,7 +149,9 @@ final class NodeErrors implements ErrorHandler {
             }
             boolean isSnapshot = each instanceof SnapshotException;
             if (text.contains("incompatible version")) {
-                return "the journal in " + options.archiveDirectory() + " was written by a development build from before release 0.2.0." + " Start that build, or choose another --exchange.directory";
+                return "the journal in " + options.archiveDirectory()
+                        + " was written by a development build from before release 0.2.0."
+                        + " Start that build, or choose another --exchange.directory";
             }
             if (each instanceof OutOfMemoryError) {
                 return "a heap of " + (Heap.maxBytes() >> 20)
@@ -157,7 +159,8 @@ final class NodeErrors implements ErrorHandler {
             }
             if (isSnapshot) {
                 return "the latest snapshot in " + options.archiveDirectory() + " is invalid (" + each.getMessage()
-                        + "). Move the directory aside so that the node fetches a copy from its peers." + " If this is the only node, restore the directory from a backup";
+                        + "). Move the directory aside so that the node fetches a copy from its peers."
+                        + " If this is the only node, restore the directory from a backup";
             }
             if (text.contains("address already in use")) {
                 return "a port for node " + options.node() + " is already in use (" + each.getMessage()

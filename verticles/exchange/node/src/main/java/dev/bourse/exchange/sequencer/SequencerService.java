@@ -298,7 +298,9 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         if (role == Cluster.Role.LEADER && exchange.outputNumber() < outputs.recordedBefore()) {
             throw new RecordedOutputs.NodeFailure("outputs up to " + outputs.recordedBefore()
                     + " were already published, but the journal ends at output " + exchange.outputNumber()
-                    + ". The end of the journal was lost, for example in a power failure with sync level 0." + " Move the directory aside so that the node fetches a copy from its peers." + " If this is the only node, restore it from a backup");
+                    + ". The end of the journal was lost, for example in a power failure with sync level 0."
+                    + " Move the directory aside so that the node fetches a copy from its peers."
+                    + " If this is the only node, restore it from a backup");
         }
     }
 
@@ -364,7 +366,8 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     private void requireVerified() {
         if (Boolean.FALSE.equals(sameBuild) && outputs.isHolding() && postponedSnapshots++ < MAX_POSTPONED_SNAPSHOTS) {
             throw new AeronEvent(
-                    "skipping the snapshot, because the leader is running a different build", AeronException.Category.WARN);
+                    "skipping the snapshot, because the leader is running a different build",
+                    AeronException.Category.WARN);
         }
         postponedSnapshots = 0;
     }
@@ -447,7 +450,8 @@ public final class SequencerService implements ClusteredService, SequencedExchan
             long atPeak = capacities.neededHeap() + capacities.heapForIds();
             if (atPeak > heap) {
                 LOG.warn(
-                        "node {} has a heap of {} MB, but needs {} MB at full" + " capacity with {} client order IDs per second",
+                        "node {} has a heap of {} MB, but needs {} MB at full"
+                                + " capacity with {} client order IDs per second",
                         node,
                         heap >> 20,
                         atPeak >> 20,

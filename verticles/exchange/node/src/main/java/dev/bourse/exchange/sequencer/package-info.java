@@ -1,6 +1,6 @@
 /**
- * Runs the exchange as a service of an Aeron Cluster. Settings and commands flow in. Answers flow out to clients, and
- * each node records the numbered outputs. The package does not depend on Vert.x or Hazelcast.
+ * Runs the exchange as an Aeron Cluster service. It sequences commands, responds to clients, and records the numbered
+ * outputs on every node. It does not depend on Vert.x or Hazelcast.
  */
 @NullMarked
 package dev.bourse.exchange.sequencer;

@@ -279,7 +279,8 @@ class NodeRepairTest {
         Node second = startRestored(1);
         tick(2 * SECOND);
 
-        assertThat(old.ends.getFirst()).contains("never restored", "restored to timeline 2", "move the directory aside");
+        assertThat(old.ends.getFirst())
+                .contains("never restored", "restored to timeline 2", "move the directory aside");
         assertThat(List.of(first, second)).allSatisfy(node -> {
             assertThat(node.ends).isEmpty();
             assertThat(node.launches).isOne();

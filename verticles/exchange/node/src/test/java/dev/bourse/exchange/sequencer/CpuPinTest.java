@@ -85,7 +85,8 @@ class CpuPinTest {
 
         assertThatThrownBy(() -> SequencerNode.start(options, reason -> {}))
                 .isInstanceOf(StartFailure.class)
-                .hasMessage("exchange.matching-cpu must be an online CPU that this process may use, but" + " is 8191 (sched_setaffinity fails with errno 22)");
+                .hasMessage("exchange.matching-cpu must be an online CPU that this process may use, but"
+                        + " is 8191 (sched_setaffinity fails with errno 22)");
         assertThat(directory).isEmptyDirectory();
         assertThat(processors(THIS_THREAD)).isEqualTo(usual);
     }

@@ -1,6 +1,6 @@
 /**
- * The read model of the gateway: accounts, orders, executions and instruments. The exchange's numbered outputs flow in,
- * data for answers flows out. The same outputs always give the same model.
+ * The gateway's read model of accounts, orders, executions and instruments. It is built deterministically from the
+ * exchange's outputs and supplies the data for API responses.
  */
 @NullMarked
 package dev.bourse.gateway.model;

@@ -104,7 +104,9 @@ final class AccountCalls {
         }
         long wait = user.registered() ? applications.take(user.name(), clock.monotonicNanos()) : 0;
         if (wait > 0) {
-            throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "Too many applications. After the first ten, the limit is one per hour")
+            throw Problem.of(
+                            ErrorCode.TOO_MANY_REQUESTS,
+                            "Too many applications. After the first ten, the limit is one per hour")
                     .retryAfter(Math.ceilDiv(wait, 1_000_000_000));
         }
         return exchange.caughtUp().compose(caughtUp -> {

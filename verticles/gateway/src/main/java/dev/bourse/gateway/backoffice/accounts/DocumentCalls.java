@@ -54,7 +54,8 @@ final class DocumentCalls {
                 .compose(file -> store.save(user.name(), sha256, file)
                         .compose(saved -> saved
                                 ? Future.succeededFuture()
-                                : Future.failedFuture(unknown("The account's documents were replaced by another request")))
+                                : Future.failedFuture(
+                                        unknown("The account's documents were replaced by another request")))
                         .map(saved -> Reply.ok(new Api.FileStored()
                                 .fileName(document.fileName())
                                 .bytes(file.length)
@@ -77,10 +78,11 @@ final class DocumentCalls {
     }
 
     private static Future<Long> noRoom(ErrorCode code, String who, long bytes) {
-        return Future.failedFuture(
-                Problem.of(code, who + " can store at most " + bytes + " bytes (gateway.max-unverified-files). Try again later")
-                        .field("content")
-                        .retryAfter(3_600));
+        return Future.failedFuture(Problem.of(
+                        code,
+                        who + " can store at most " + bytes + " bytes (gateway.max-unverified-files). Try again later")
+                .field("content")
+                .retryAfter(3_600));
     }
 
     private Future<Reply> read(Request request) {
@@ -106,7 +108,8 @@ final class DocumentCalls {
                 .flatMap(documents -> documents.stream())
                 .filter(document -> document.sha256().equals(sha256))
                 .findFirst()
-                .orElseThrow(() -> unknown("The account has no document with this digest. Add one with POST /v1/account"));
+                .orElseThrow(
+                        () -> unknown("The account has no document with this digest. Add one with POST /v1/account"));
     }
 
     private static Problem unknown(String detail) {

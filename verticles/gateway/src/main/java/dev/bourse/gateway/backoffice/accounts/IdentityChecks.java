@@ -78,7 +78,9 @@ final class IdentityChecks implements OpenRequests {
                 .flatMap(User::claim)
                 .filter(claim -> claim.timeMillis() < Long.parseLong(parts[2]))
                 .isPresent()) {
-            throw Problem.of(ErrorCode.MODEL_BEHIND, "The identity check has not reached this gateway yet. Retry the request")
+            throw Problem.of(
+                            ErrorCode.MODEL_BEHIND,
+                            "The identity check has not reached this gateway yet. Retry the request")
                     .retryAfter(1);
         }
         // The webhook may have come from a gateway that is ahead of this one.

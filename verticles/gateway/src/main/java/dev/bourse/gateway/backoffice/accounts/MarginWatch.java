@@ -61,7 +61,8 @@ final class MarginWatch {
                     name);
             reports.put(
                     state,
-                    telemetry.counter("gateway.margin.reports", "Reported changes in margin state or deficit", "state", name));
+                    telemetry.counter(
+                            "gateway.margin.reports", "Reported changes in margin state or deficit", "state", name));
         }
         exchange.onOutputs((number, buffer, offset, length) -> report(buffer, offset));
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> measure());

@@ -163,7 +163,8 @@ final class TransferCalls {
             case INSUFFICIENT_MARGIN ->
                 Problem.of(
                                 ErrorCode.INSUFFICIENT_MARGIN,
-                                "amount must leave enough equity to cover the initial margin, at the" + " worse of the last and mark prices. See the account's buyingPower")
+                                "amount must leave enough equity to cover the initial margin, at the"
+                                        + " worse of the last and mark prices. See the account's buyingPower")
                         .field("amount");
             case WITHDRAWALS_FROZEN ->
                 Problem.of(

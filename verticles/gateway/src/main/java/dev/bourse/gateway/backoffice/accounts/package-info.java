@@ -1,6 +1,6 @@
 /**
- * The calls that manage accounts: verification, transfers and risk limits. Requests of customers and operators flow in,
- * and commands for the exchange flow out.
+ * Account management endpoints for verification, transfers and risk limits. They turn customer and operator requests
+ * into exchange commands.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.accounts;

@@ -77,8 +77,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
         if (alert.condition() instanceof Alert.OnScan && scans >= limits.scans()) {
             throw Problem.of(
                     ErrorCode.TOO_MANY_ALERTS,
-                    "You have " + scans + " scan alerts, and the limit is " + limits.scans()
-                            + ". Remove one first");
+                    "You have " + scans + " scan alerts, and the limit is " + limits.scans() + ". Remove one first");
         }
         Optional<Alert> before =
                 alerts.stream().filter(each -> each.id().equals(alert.id())).findFirst();

@@ -142,9 +142,10 @@ final class AlertBooks {
                         }
                         return conflicts > 0
                                 ? attempt(user, rule, conflicts - 1)
-                                : Future.failedFuture(
-                                        Problem.of(ErrorCode.UNAVAILABLE, "Your alerts are being changed by another request")
-                                                .retryAfter(1));
+                                : Future.failedFuture(Problem.of(
+                                                ErrorCode.UNAVAILABLE,
+                                                "Your alerts are being changed by another request")
+                                        .retryAfter(1));
                     });
         });
     }

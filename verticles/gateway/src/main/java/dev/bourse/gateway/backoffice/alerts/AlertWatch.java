@@ -62,11 +62,12 @@ final class AlertWatch {
         ofUnverified = new Lane(new AlertRound(books::waiting));
         fired = gateway.telemetry().counter("alerts.fired", "alerts that this gateway has fired");
         unchecked = gateway.telemetry()
-                .counter(
-                        "alerts.unchecked",
-                        "Alert checks retried because the signal pipeline did not respond");
+                .counter("alerts.unchecked", "Alert checks retried because the signal pipeline did not respond");
         gateway.telemetry()
-                .gauge("alerts.waiting", "Pending alerts across all users", () -> ofVerified.count + ofUnverified.count);
+                .gauge(
+                        "alerts.waiting",
+                        "Pending alerts across all users",
+                        () -> ofVerified.count + ofUnverified.count);
     }
 
     /** Checks the alerts of the verified users, or those of the others. A round of each kind can be under way. */

@@ -1,6 +1,6 @@
 /**
- * Alerts on prices and signals. The users' conditions flow in by the API, and the analysis is asked again and again
- * whether they were met. Firings flow out to the page and to each user's webhook.
+ * Price and signal alerts. Users define conditions through the API, and the gateway polls the signal pipeline to
+ * evaluate them. Triggered alerts are delivered to the web UI and the user's webhook.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.alerts;

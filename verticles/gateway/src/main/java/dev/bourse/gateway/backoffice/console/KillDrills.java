@@ -101,7 +101,8 @@ final class KillDrills {
                 .findFirst()
                 .orElseThrow(() -> Problem.of(
                                 ErrorCode.INVALID_FIELD,
-                                "process '" + process + "' is not responding, expected one of " + names(reports.stream()))
+                                "process '" + process + "' is not responding, expected one of "
+                                        + names(reports.stream()))
                         .field("process"));
         if (!victim.killable()) {
             throw Problem.of(ErrorCode.NOT_KILLABLE, process + " was started without node.killable");
@@ -162,6 +163,7 @@ final class KillDrills {
     }
 
     private static Problem underWay() {
-        return Problem.of(ErrorCode.CONFLICT, "The system is still recovering from the last kill. Wait for it to finish");
+        return Problem.of(
+                ErrorCode.CONFLICT, "The system is still recovering from the last kill. Wait for it to finish");
     }
 }

@@ -134,7 +134,9 @@ public final class ReportedCommands {
     private void report(Throwable failure) {
         if (!reported && !(failure instanceof RedisUnavailableException) && !(failure instanceof Problem)) {
             reported = true;
-            LOG.warn("changes made with the CLI are queued in Redis until they can be written to the audit log: {}", failure.toString());
+            LOG.warn(
+                    "changes made with the CLI are queued in Redis until they can be written to the audit log: {}",
+                    failure.toString());
         }
     }
 }

@@ -172,7 +172,8 @@ final class SystemCalls {
     }
 
     private Future<Reply> kill(Request request) {
-        return drills.orElseThrow(() -> Problem.of(ErrorCode.NOT_CONFIGURED, "Redis is not configured for this gateway. Set redis.url"))
+        return drills.orElseThrow(() ->
+                        Problem.of(ErrorCode.NOT_CONFIGURED, "Redis is not configured for this gateway. Set redis.url"))
                 .kill(
                         request.body().text("process", MAX_NAME_LENGTH),
                         request.principal().user())

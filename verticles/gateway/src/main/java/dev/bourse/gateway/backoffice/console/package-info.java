@@ -1,6 +1,6 @@
 /**
- * The calls of the operator's console: the state of the system, its configuration and failure drills. Reports of all
- * processes flow in, and documents for the page flow out.
+ * Operator console endpoints for system status, configuration and failure drills. They collect reports from all
+ * processes and return JSON for the web UI.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.console;

@@ -167,7 +167,8 @@ final class AllocationCalls {
     private static Problem lacks(ErrorCode code, int account, Asset asset) {
         return Problem.of(
                 code,
-                "The available " + asset.symbol() + " balance of account " + account + " does not cover the allocation");
+                "The available " + asset.symbol() + " balance of account " + account
+                        + " does not cover the allocation");
     }
 
     private String whyNot(int receiver, int block) {

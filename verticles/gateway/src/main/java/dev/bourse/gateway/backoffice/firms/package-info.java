@@ -1,6 +1,4 @@
-/**
- * The calls of brokers: firms, their members and allocations. Requests flow in, and commands for the exchange flow out.
- */
+/** Broker endpoints for firms, their members and allocations. They turn requests into exchange commands. */
 @NullMarked
 package dev.bourse.gateway.backoffice.firms;
 

@@ -110,7 +110,8 @@ final class TradeCalls {
             case CAPACITY ->
                 Problem.of(
                         ErrorCode.CAPACITY,
-                        "The exchange can amend at most " + AmendedTrades.MAX_TRADES + " trades across two trading days");
+                        "The exchange can amend at most " + AmendedTrades.MAX_TRADES
+                                + " trades across two trading days");
             default -> Rejections.problem(rejected.reason());
         };
     }

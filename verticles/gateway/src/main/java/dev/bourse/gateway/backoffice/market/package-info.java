@@ -1,6 +1,6 @@
 /**
- * The calls that manage the market: instruments, their rules and phases, and the calendar. Requests of operators flow
- * in, and commands for the exchange flow out.
+ * Market administration endpoints for instruments, trading rules, phases and the calendar. They turn operator requests
+ * into exchange commands.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.market;

@@ -85,7 +85,8 @@ final class ProposalCalls {
                 .target(method, path)
                 .filter(found ->
                         Call.of(found.operation()).filter(guarded::containsKey).isPresent())
-                .orElseThrow(() -> fields.invalid("path", "the path of an endpoint that is subject to four-eyes approval"));
+                .orElseThrow(
+                        () -> fields.invalid("path", "the path of an endpoint that is subject to four-eyes approval"));
         // Otherwise a stolen API key could propose a new user or destination, which keys may not create.
         Call.of(target.operation()).orElseThrow().check(request.principal());
         boolean absent = body == Fields.ABSENT;

@@ -135,7 +135,8 @@ final class SecondOperator {
                         new ProposalStore.Booking(request.principal().user(), asset.id(), same, amount.units()), limit)
                 .compose(count -> {
                     if (count.id() == 0) {
-                        throw needed(("An operator can book %s %s in 24 hours without approval," + " and you have booked %s. The amount %s requires")
+                        throw needed(("An operator can book %s %s in 24 hours without approval,"
+                                                + " and you have booked %s. The amount %s requires")
                                         .formatted(
                                                 asset.text(limit),
                                                 asset.symbol(),

@@ -24,7 +24,8 @@ import java.util.Optional;
  */
 record WorstCase(Harm harm, String can, Optional<Call> factsCall, List<String> factFields, List<JsonObject> alone) {
     private static final String OF_FACTS = "facts.";
-    private static final JsonObject UNSTATED = JsonObject.of("harm", "loss", "can", "have consequences that have not been assessed");
+    private static final JsonObject UNSTATED =
+            JsonObject.of("harm", "loss", "can", "have consequences that have not been assessed");
 
     enum Harm {
         /** Nobody else is affected. */

@@ -1,6 +1,6 @@
 /**
- * The second operator: what no operator of a real market may do alone, and the proposals by which two do it together.
- * Calls of operators flow in, and flow on to the other features once they are allowed.
+ * Enforces four-eyes approval in a real market. One operator proposes a sensitive request, which is passed to the
+ * responsible feature once a second operator approves it.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.proposals;

@@ -220,7 +220,9 @@ public final class UsersStore implements CheckedStore {
         }
 
         private void summarize(int withoutUser, int unsure) {
-            summary = ("The user database now belongs to %s. Lost accounts reopened as empty: %d." + " Accounts without a user: %d. Open transfers to reconcile with the" + " bank: %d.%s See GET /v1/audit?call=adoptExchange for the lists")
+            summary = ("The user database now belongs to %s. Lost accounts reopened as empty: %d."
+                            + " Accounts without a user: %d. Open transfers to reconcile with the"
+                            + " bank: %d.%s See GET /v1/audit?call=adoptExchange for the lists")
                     .formatted(
                             timelines.describe(),
                             reopened.size(),

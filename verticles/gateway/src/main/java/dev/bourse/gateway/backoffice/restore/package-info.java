@@ -1,6 +1,6 @@
 /**
- * Presents the stores of the back office to the check at the start. The identity and progress of the database and Redis
- * flow in. After a restore, the repairs that make users and accounts agree again flow out.
+ * Reports the identity and progress of the database and Redis to the startup consistency check. After a restore, it
+ * reconciles users with the exchange's accounts.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.restore;

@@ -1,6 +1,6 @@
 /**
- * Connects routing and algorithms to the API, the database and the venues. Calls and books flow in, child orders and
- * records of decisions flow out. Everything runs on the gateway's context.
+ * Connects order routing and execution algorithms to the API, the database and the venues. It takes requests and order
+ * books, sends child orders, and records its decisions. Everything runs on the gateway's context.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.routing;

@@ -52,7 +52,8 @@ public final class Folder implements AutoCloseable {
             return Secret.ofText(PrivateFiles.secret(file));
         } catch (IllegalArgumentException damaged) {
             throw new StartFailure(
-                    file + " is not a valid secret." + " Copy the file from another gateway, or restore it from a backup",
+                    file + " is not a valid secret."
+                            + " Copy the file from another gateway, or restore it from a backup",
                     damaged);
         }
     }

@@ -37,7 +37,8 @@ public interface ParentStore {
 
     /** The error for an account that has reached its limit. */
     static Problem tooMany(int maxOpen) {
-        return Problem.of(ErrorCode.TOO_MANY_PARENT_ORDERS, "An account can have at most " + maxOpen + " open parent orders");
+        return Problem.of(
+                ErrorCode.TOO_MANY_PARENT_ORDERS, "An account can have at most " + maxOpen + " open parent orders");
     }
 
     /** A decision as JSON with its seal, and the results of its child orders. */

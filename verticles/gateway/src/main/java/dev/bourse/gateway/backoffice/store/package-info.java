@@ -1,6 +1,7 @@
 /**
- * The interfaces of what the back office stores, and the folder with the secret and the first operator's password.
- * Changes of users, sessions, alerts and parent orders flow in. The changes of all gateways flow out.
+ * Storage interfaces for users, sessions, alerts and parent orders, through which a gateway writes its changes and sees
+ * those of other gateways. This package also manages the directory that holds the gateway secret and the initial
+ * operator password.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.store;

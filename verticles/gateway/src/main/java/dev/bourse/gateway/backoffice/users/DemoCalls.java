@@ -159,7 +159,9 @@ final class DemoCalls implements SimulatedAccounts {
             throw notSimulated();
         }
         if (!address.isLoopback()) {
-            throw Problem.of(ErrorCode.DEMO_CLOSED, "Demo accounts are only available to clients on the same machine as the server");
+            throw Problem.of(
+                    ErrorCode.DEMO_CLOSED,
+                    "Demo accounts are only available to clients on the same machine as the server");
         }
         rateLimit.admit(address.counted(), clock.monotonicNanos());
         UserCalls.requireRoom(gateway.users(), maxUsers);

@@ -95,12 +95,12 @@ final class IdentityCalls {
         if (users.registeredFrom(request.address()) >= share) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_REQUESTS,
-                            "At most " + share + " unverified users can register from one IP address." + " Try again when one of them is verified")
+                            "At most " + share + " unverified users can register from one IP address."
+                                    + " Try again when one of them is verified")
                     .retryAfter(3_600);
         }
         if (users.registered() >= options.registration().maxUnverified()) {
-            throw Problem.of(
-                            ErrorCode.TOO_MANY_USERS, "Too many users are awaiting verification. Try again later")
+            throw Problem.of(ErrorCode.TOO_MANY_USERS, "Too many users are awaiting verification. Try again later")
                     .retryAfter(3_600);
         }
         return passwords
@@ -226,7 +226,8 @@ final class IdentityCalls {
     static String newName(Fields body, Users users) {
         String name = body.text("user", 32);
         if (!NAME.matcher(name).matches()) {
-            throw body.invalid("user", "3 to 32 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit");
+            throw body.invalid(
+                    "user", "3 to 32 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit");
         }
         if (users.named(name).isPresent()) {
             throw Problem.of(ErrorCode.USER_EXISTS, "The name " + name + " is taken")
@@ -255,7 +256,9 @@ final class IdentityCalls {
 
     private static void rejectIfEarly(long waitMillis) {
         if (waitMillis > 0) {
-            throw Problem.of(ErrorCode.TOO_MANY_ATTEMPTS, "Too many password attempts from this IP address. Try again later")
+            throw Problem.of(
+                            ErrorCode.TOO_MANY_ATTEMPTS,
+                            "Too many password attempts from this IP address. Try again later")
                     .retryAfter(1 + waitMillis / 1_000);
         }
     }

@@ -68,7 +68,8 @@ final class KeyCalls {
         User user = own(request.principal());
         if (user.credentials().keys().size() >= User.MAX_KEYS) {
             throw Problem.of(
-                    ErrorCode.TOO_MANY_KEYS, "A user can have at most " + User.MAX_KEYS + " API keys. Revoke one first");
+                    ErrorCode.TOO_MANY_KEYS,
+                    "A user can have at most " + User.MAX_KEYS + " API keys. Revoke one first");
         }
         long now = clock.millis();
         Set<Scope> scopes = scopes(body, user);
@@ -130,7 +131,8 @@ final class KeyCalls {
                     .filter(allowed::contains)
                     .orElseThrow(() -> body.invalid(
                             "scopes",
-                            "a subset of " + allowed.stream().map(Scope::wireName).toList())));
+                            "a subset of "
+                                    + allowed.stream().map(Scope::wireName).toList())));
         }
         if (requested.isEmpty()) {
             throw body.invalid("scopes", "at least one scope");
@@ -163,7 +165,8 @@ final class KeyCalls {
                     try {
                         return Network.parse(text);
                     } catch (IllegalArgumentException invalid) {
-                        throw body.invalid("addresses", "IP addresses or CIDR blocks such as 10.0.0.0/8 or 2001:db8::/32");
+                        throw body.invalid(
+                                "addresses", "IP addresses or CIDR blocks such as 10.0.0.0/8 or 2001:db8::/32");
                     }
                 })
                 .toList();

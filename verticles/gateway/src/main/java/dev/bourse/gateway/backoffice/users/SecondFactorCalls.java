@@ -86,7 +86,8 @@ final class SecondFactorCalls {
         if (users.needsSecondFactor(user)) {
             throw Problem.of(
                     ErrorCode.CONFLICT,
-                    "The " + user.role().wireName() + " role requires two-factor authentication." + " To replace your authenticator, enrol the new one");
+                    "The " + user.role().wireName() + " role requires two-factor authentication."
+                            + " To replace your authenticator, enrol the new one");
         }
         return changes.change(user.name(), User::withoutSecondFactor).map(removed -> status(request));
     }

@@ -81,7 +81,8 @@ final class SecondFactors implements SecondFactorCheck {
         if (users.requiresSecondFactors() && !WITH_PASSWORD.contains(call)) {
             throw Problem.of(
                     ErrorCode.SECOND_FACTOR_REQUIRED,
-                    call.operation() + " requires two-factor authentication." + " Set it up in the web UI or at /v1/user/secondFactor");
+                    call.operation() + " requires two-factor authentication."
+                            + " Set it up in the web UI or at /v1/user/secondFactor");
         }
         return withoutFactor(request.code());
     }
@@ -128,7 +129,8 @@ final class SecondFactors implements SecondFactorCheck {
     SecondFactor factor(User user) {
         SecondFactor stored = user.credentials()
                 .secondFactor()
-                .orElseThrow(() -> Problem.of(ErrorCode.NO_SECOND_FACTOR, user.name() + " has not set up two-factor authentication"));
+                .orElseThrow(() -> Problem.of(
+                        ErrorCode.NO_SECOND_FACTOR, user.name() + " has not set up two-factor authentication"));
         SecondFactor local = unstored.get(user.name());
         return local == null ? stored : stored.merge(local);
     }
@@ -150,7 +152,9 @@ final class SecondFactors implements SecondFactorCheck {
     private static Future<Void> withoutFactor(String code) {
         return code.isEmpty()
                 ? Future.succeededFuture()
-                : Future.failedFuture(Problem.of(ErrorCode.NO_SECOND_FACTOR, "You have not set up two-factor authentication, so omit the code")
+                : Future.failedFuture(Problem.of(
+                                ErrorCode.NO_SECOND_FACTOR,
+                                "You have not set up two-factor authentication, so omit the code")
                         .field(SecondFactorCodes.HEADER));
     }
 

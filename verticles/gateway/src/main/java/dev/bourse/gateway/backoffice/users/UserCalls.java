@@ -92,7 +92,8 @@ final class UserCalls {
 
     static void requireRoom(Users users, int maxUsers) {
         if (users.all().size() - users.registered() >= maxUsers) {
-            throw Problem.of(ErrorCode.TOO_MANY_USERS, "The maximum number of users has been reached (gateway.max-users)");
+            throw Problem.of(
+                    ErrorCode.TOO_MANY_USERS, "The maximum number of users has been reached (gateway.max-users)");
         }
     }
 
@@ -131,12 +132,15 @@ final class UserCalls {
 
     private User withRole(User user, Role role) {
         if (isLastOperator(user)) {
-            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator's role cannot be changed. Create another operator first");
+            throw Problem.of(
+                    ErrorCode.LAST_OPERATOR,
+                    "The last operator's role cannot be changed. Create another operator first");
         }
         if (user.affiliation().isPresent() || InternalUsers.isInternal(user.name())) {
             throw Problem.of(
                             ErrorCode.CONFLICT,
-                            "The role of an account owner, firm member or program cannot be changed." + " Create another user")
+                            "The role of an account owner, firm member or program cannot be changed."
+                                    + " Create another user")
                     .field("role");
         }
         return user.withRole(role);
@@ -147,7 +151,8 @@ final class UserCalls {
         boolean enabled = body.flag("enabled");
         User user = requestedUser(request);
         if (!enabled && isLastOperator(user)) {
-            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator cannot be disabled. Create another operator first");
+            throw Problem.of(
+                    ErrorCode.LAST_OPERATOR, "The last operator cannot be disabled. Create another operator first");
         }
         return changes.change(user.name(), newest -> newest.withEnabled(enabled))
                 .map(changed -> Reply.ok(details(requestedUser(request))));

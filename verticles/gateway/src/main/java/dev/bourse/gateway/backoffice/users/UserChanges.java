@@ -56,7 +56,8 @@ public final class UserChanges {
             return attempts > 1
                     ? change(name, change, attempts - 1)
                     : Future.failedFuture(Problem.of(
-                            ErrorCode.CONFLICT, "The user was modified by another request. Reload the user, then retry"));
+                            ErrorCode.CONFLICT,
+                            "The user was modified by another request. Reload the user, then retry"));
         });
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The calls that manage users: registration, login, keys and preferences. Requests flow in, and changes of the stored
- * users flow out.
+ * User management endpoints for registration, login, API keys and preferences. They validate requests and update the
+ * stored users.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.users;

@@ -72,12 +72,7 @@ public final class Webhooks {
     private Counter attempts(String outcome) {
         return gateway.telemetry()
                 .counter(
-                        "gateway.webhooks",
-                        "Webhook delivery attempts",
-                        "service",
-                        service.name(),
-                        "outcome",
-                        outcome);
+                        "gateway.webhooks", "Webhook delivery attempts", "service", service.name(), "outcome", outcome);
     }
 
     /** Returns true if the service gets webhooks. */
@@ -212,8 +207,7 @@ public final class Webhooks {
         private long fail(Webhook webhook, int attempt, String why) {
             failed.increment();
             if (!failing) {
-                LOG.warn(
-                        "cannot deliver webhook {} to {}.url, retrying: {}", webhook.id(), service.name(), why);
+                LOG.warn("cannot deliver webhook {} to {}.url, retrying: {}", webhook.id(), service.name(), why);
             }
             failing = true;
             return retryMillis(attempt);

@@ -1,6 +1,6 @@
 /**
- * Connects the bank and the identity service. The open requests of the read model flow in, and signed webhooks flow out
- * until each request is answered. The settings of a service also have the keys with which it answers.
+ * Integrates the bank and the identity service. For each pending request in the read model, it sends a signed webhook
+ * and retries until the service responds. A service's settings include the keys that authenticate its responses.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.webhooks;

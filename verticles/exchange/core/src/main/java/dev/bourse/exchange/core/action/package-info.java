@@ -1,6 +1,6 @@
 /**
- * Corporate actions: splits, cash dividends and changes of a symbol. An action is scheduled for a date, and then passes
- * through the orders, balances, transfers and prices of its asset.
+ * Implements corporate actions: splits, cash dividends and symbol changes. On its scheduled date, an action is applied
+ * to the asset's orders, balances, transfers and prices.
  */
 @NullMarked
 package dev.bourse.exchange.core.action;

@@ -1,6 +1,6 @@
 /**
- * Checks new orders and changes of orders against all rules, and calculates what they must hold. Commands flow in, and
- * a call of the book or the reason for a rejection flows out. A check changes nothing.
+ * Validates new and amended orders and calculates how much they must reserve. A command either proceeds to the order
+ * book or is rejected with a reason. Validation has no side effects.
  */
 @NullMarked
 package dev.bourse.exchange.core.admission;

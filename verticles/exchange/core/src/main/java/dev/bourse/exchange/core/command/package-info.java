@@ -1,6 +1,6 @@
 /**
- * Decodes each command and passes it to the layer that it belongs to. The package itself executes the commands that set
- * up accounts, instruments and calendars, or that span several layers. It is the highest layer of the core.
+ * The core's top layer, which decodes each command and dispatches it to the responsible layer. It directly executes
+ * commands that set up accounts, instruments and calendars, or that span several layers.
  */
 @NullMarked
 package dev.bourse.exchange.core.command;

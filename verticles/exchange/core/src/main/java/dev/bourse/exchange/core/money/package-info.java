@@ -1,6 +1,6 @@
 /**
- * Moves money and shares: what orders hold and pay, fees, what short sellers owe, transfers and allocations. Amounts
- * flow in, and changed balances and their outputs flow out. Nothing here places, changes or cancels an order.
+ * Moves cash and shares for order reservations, payments, fees, short sales, transfers and allocations. It updates
+ * balances and emits the corresponding outputs, but never places, amends or cancels an order.
  */
 @NullMarked
 package dev.bourse.exchange.core.money;

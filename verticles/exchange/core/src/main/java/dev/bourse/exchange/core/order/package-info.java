@@ -1,6 +1,6 @@
 /**
- * What happens to orders in and after their books: the settlement of trades, contingent stops, brackets, exits, margins
- * and mass cancellations. The events of the books flow in, and outputs and further calls of the books flow out.
+ * Handles the order lifecycle after admission: trade settlement, contingent stops, brackets, exits, margin and mass
+ * cancels. It reacts to order book events by emitting outputs and making further calls to the books.
  */
 @NullMarked
 package dev.bourse.exchange.core.order;

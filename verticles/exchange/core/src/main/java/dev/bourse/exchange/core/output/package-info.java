@@ -1,7 +1,4 @@
-/**
- * Writes the outputs of the core. Records of the tables flow in, and numbered SBE messages flow out. Nothing here
- * decides anything.
- */
+/** Encodes table records as the core's numbered SBE outputs. It contains no business logic. */
 @NullMarked
 package dev.bourse.exchange.core.output;
 

@@ -1,6 +1,6 @@
 /**
- * Trading phases and time: auctions, halts, the circuit breaker, trading days, and all else that becomes due. The time
- * of the log flows in, and changes of phases flow out.
+ * Manages trading phases and timers, including auctions, halts, the circuit breaker and trading days. Log timestamps
+ * drive the phase changes.
  */
 @NullMarked
 package dev.bourse.exchange.core.phase;

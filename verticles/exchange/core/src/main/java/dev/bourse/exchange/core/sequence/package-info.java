@@ -1,6 +1,6 @@
 /**
- * The command that the core is applying: its number, its time, the ids that it names, and the version of the rules in
- * force. Every output gets its number here, and leaves the core here. It is the lowest layer of the core.
+ * The core's bottom layer, which tracks the current command's number, timestamp and IDs, and the active rules version.
+ * It numbers and emits every output.
  */
 @NullMarked
 package dev.bourse.exchange.core.sequence;

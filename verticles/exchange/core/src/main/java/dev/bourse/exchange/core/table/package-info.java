@@ -1,6 +1,6 @@
 /**
- * The tables of the core: instruments, markets, open orders, exits, transfers, and the ids that clients chose. The
- * layers above read and change them. A table keeps its own records consistent, but writes no output and calls no book.
+ * The core's tables: instruments, markets, open orders, exits, transfers and client-assigned IDs. Higher layers read
+ * and update them. A table keeps its records consistent, but never emits outputs or calls an order book.
  */
 @NullMarked
 package dev.bourse.exchange.core.table;

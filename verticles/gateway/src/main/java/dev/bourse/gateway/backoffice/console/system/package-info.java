@@ -1,6 +1,6 @@
 /**
- * The running system as an operator sees it, in plain Java. The reports of all processes flow in. The map, the
- * latencies, the queues and the outcome of a kill flow out, as the documents of the calls below {@code /v1/system}.
+ * Builds the operator's view of the running system in plain Java. It turns process reports into the system map,
+ * latencies, queues and kill drill results served under {@code /v1/system}.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.console.system;

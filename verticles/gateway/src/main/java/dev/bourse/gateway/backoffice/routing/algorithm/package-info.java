@@ -1,6 +1,6 @@
 /**
- * Parent orders, and the algorithms that split them into slices. The time, the market's volume, changes and results
- * flow in, the quantity to place now flows out. Times are microseconds.
+ * Parent orders and the execution algorithms that slice them. An algorithm uses the time, market volume, amendments and
+ * earlier results to decide how much to place next. Times are in microseconds.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.routing.algorithm;

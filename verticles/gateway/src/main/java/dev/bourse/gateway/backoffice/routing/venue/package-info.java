@@ -1,6 +1,6 @@
 /**
- * The global book and the choice of venues. The books of all venues and an order flow in, a decision with its child
- * orders flows out. Numbers are exact decimals, because each venue has its own steps.
+ * Consolidates all venues' order books and splits an order into child orders across them. It uses exact decimals,
+ * because tick and lot sizes differ between venues.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.routing.venue;

@@ -61,8 +61,7 @@ final class AuditCheck {
                 return new Check(last, hash, 0, "Entries " + (last + 1) + " to " + (number - 1) + " are missing");
             }
             if (!follows) {
-                return new Check(
-                        last, hash, 0, "Entry " + number + " was modified, or an earlier entry was removed");
+                return new Check(last, hash, 0, "Entry " + number + " was modified, or an earlier entry was removed");
             }
             last = number;
             hash = link.hash();

@@ -131,9 +131,9 @@ final class DatabaseAuditLog implements AuditLog {
 
     private Future<Long> add(Pending pending) {
         if (entries.isFull()) {
-            return Future.failedFuture(
-                    Problem.of(ErrorCode.OVERLOADED, "Too many audit entries are waiting to be written. Retry the request")
-                            .retryAfter(1));
+            return Future.failedFuture(Problem.of(
+                            ErrorCode.OVERLOADED, "Too many audit entries are waiting to be written. Retry the request")
+                    .retryAfter(1));
         }
         entries.add(pending);
         return pending.stored().future();

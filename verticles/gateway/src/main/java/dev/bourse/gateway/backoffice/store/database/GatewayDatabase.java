@@ -268,7 +268,9 @@ public final class GatewayDatabase implements GatewayStores {
             if (lines.isEmpty()) {
                 folder.delete(UnstoredAudit.FILE);
             } else {
-                LOG.warn("audit entries are saved in {} until the database is available", folder.write(UnstoredAudit.FILE, lines));
+                LOG.warn(
+                        "audit entries are saved in {} until the database is available",
+                        folder.write(UnstoredAudit.FILE, lines));
             }
             return null;
         });
@@ -302,11 +304,7 @@ public final class GatewayDatabase implements GatewayStores {
     private static void measure(Telemetry telemetry, String kind, WriteBehind<?> writes) {
         telemetry.gauge("gateway.database.waiting", "Entries waiting to be stored", writes::waiting, "kind", kind);
         telemetry.gauge(
-                "gateway.database.lost",
-                "Entries dropped because the queue was full",
-                writes::lost,
-                "kind",
-                kind);
+                "gateway.database.lost", "Entries dropped because the queue was full", writes::lost, "kind", kind);
     }
 
     private void follow() {

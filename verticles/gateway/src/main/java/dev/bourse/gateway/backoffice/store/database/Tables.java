@@ -86,7 +86,8 @@ final class Tables {
                     }
                     if (available && !stopped) {
                         LOG.warn(
-                                "the database is not responding ({})." + " Users can log in and trade, but cannot be modified",
+                                "the database is not responding ({})."
+                                        + " Users can log in and trade, but cannot be modified",
                                 String.valueOf(failure.getMessage()));
                     }
                     available = false;

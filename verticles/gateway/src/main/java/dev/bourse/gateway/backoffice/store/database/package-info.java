@@ -1,6 +1,6 @@
 /**
- * The stores in PostgreSQL, which all gateways have in common. Changes of users, sessions and the audit log flow in.
- * The changes of all gateways flow out.
+ * The PostgreSQL stores shared by all gateways. They persist users, sessions and the audit log, and propagate each
+ * gateway's changes to the others.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.store.database;

@@ -1,6 +1,6 @@
 /**
- * The gateway's stores in memory, for a market that ends with its process. They follow the same rules as those in the
- * database, and can be copied, so that a sandbox goes back to an earlier state.
+ * In-memory stores for a market that does not outlive its process. They behave like the database stores, and can be
+ * copied so that a sandbox can return to an earlier state.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.store.memory;
