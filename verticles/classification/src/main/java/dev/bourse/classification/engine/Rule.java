@@ -15,8 +15,8 @@ public interface Rule {
     @FunctionalInterface
     interface Inputs {
         /**
-         * Receives a named fixed-point value: 12345 with 2 decimals means 123.45. The value can be {@link
-         * dev.bourse.market.message.StateField#ABSENT}.
+         * Receives a named fixed-point value: 12345 with 2 decimals means 123.45. The value can be
+         * {@link dev.bourse.market.message.StateField#ABSENT}.
          */
         void input(String name, long value, int decimals);
     }

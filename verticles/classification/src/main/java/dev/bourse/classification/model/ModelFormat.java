@@ -11,7 +11,7 @@ public interface ModelFormat {
      * Opens a model, blocking until it is loaded.
      *
      * @throws IllegalArgumentException if the file is not in this format or does not follow the {@link Model}
-     * conventions. The message explains what was expected
+     *     conventions. The message explains what was expected
      */
     Model open(Path file);
 }

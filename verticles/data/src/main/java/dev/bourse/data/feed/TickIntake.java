@@ -20,7 +20,7 @@ public interface TickIntake {
      * Offers a tick.
      *
      * @param firstSequence the sequence number to use if this is the instrument's first tick here. Pass 1 unless the
-     * feed numbers its ticks
+     *     feed numbers its ticks
      */
     Result offer(int instrument, long firstSequence, long time, long price, long size, int flags);
 

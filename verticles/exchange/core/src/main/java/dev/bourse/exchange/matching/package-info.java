@@ -1,7 +1,7 @@
 /**
- * The matching engine, with one order book and matching policy per instrument. An {@link
- * dev.bourse.exchange.matching.OrderBook} executes each command and reports the resulting events synchronously to a
- * {@link dev.bourse.exchange.matching.MatchListener}. It uses no clocks, threads, files or randomness, and stops
+ * The matching engine, with one order book and matching policy per instrument. An
+ * {@link dev.bourse.exchange.matching.OrderBook} executes each command and reports the resulting events synchronously
+ * to a {@link dev.bourse.exchange.matching.MatchListener}. It uses no clocks, threads, files or randomness, and stops
  * allocating once its arrays have grown.
  */
 @NullMarked
