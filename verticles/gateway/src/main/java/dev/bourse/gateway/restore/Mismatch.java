@@ -106,7 +106,7 @@ public record Mismatch(String finding, String cure, String code) {
         return new StartFailure(finding + ". " + cure
                 + (code.isEmpty()
                         ? ""
-                        : ". To continue with this store and accept the" + " data loss, start with --gateway.accept="
+                        : ". To continue with this store and accept the data loss, start with --gateway.accept="
                                 + code));
     }
 

@@ -81,7 +81,7 @@ class ScenarioFileTest {
         kind: crash    | kind: boom        | 14: kind must be crash, squeeze, halt, news or earnings, but is 'boom'
         kind: crash    | kind: news        | 14: the field for is not allowed here
         kind: crash    | kind: halt        | 14: the field percent is not allowed here
-        at: 90m        | at: 10:30         | 14: at must be a time from 0s to 24h
+        at: 90m        | at: 10:30         | 14: at must be a duration from 0s to 24h
         percent: 12.5  | percent: -12.5    | 14: percent must be a number from 0.01 to 90, but is '-12.5'
         sector: Chips, | symbols: [OFF],   | 14: symbols must be instruments in the scenario, but include OFF
         sector: Chips, | symbols: [],      | 14: symbols must be a list of names

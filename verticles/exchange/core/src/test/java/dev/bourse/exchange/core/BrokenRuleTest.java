@@ -70,7 +70,8 @@ class BrokenRuleTest {
         SIDE=SELL ORDER_TYPE=MARKET TIME_IN_FORCE=IOC FUNDS=1 | funds: A market sell cannot have funds
         PRICE=9900 AMOUNT=500 | amount: An order cannot have both an amount and a quantity
         QUANTITY=0 TIME_IN_FORCE=FOK_BUDGET AMOUNT=500 | amount: A budget order requires a quantity
-        QUANTITY=0 ORDER_TYPE=MARKET TIME_IN_FORCE=FOK AMOUNT=500 | amount: A fill-or-kill market order requires a quantity
+        QUANTITY=0 ORDER_TYPE=MARKET TIME_IN_FORCE=FOK AMOUNT=500 | \
+            amount: A fill-or-kill market order requires a quantity
         QUANTITY=0 ORDER_TYPE=MARKET TIME_IN_FORCE=IOC AMOUNT=500 MINIMUM_QUANTITY=1 | \
             minimumQuantity: A market order for an amount cannot have a minimum quantity
         QUANTITY=0 ORDER_TYPE=MARKET TIME_IN_FORCE=IOC AMOUNT=500 | \
@@ -145,7 +146,8 @@ class BrokenRuleTest {
             stopLimitPrice: An API key with a collar requires a limit price on the stop leg
         key: PRICE=9900 STOP_LOSS_PRICE=9000 | \
             stopLossLimitPrice: An API key with a collar requires a limit price on the stop loss
-        key: ORDER_TYPE=MARKET TIME_IN_FORCE=CLS | price: An API key with a collar requires a limit price on a resting order
+        key: ORDER_TYPE=MARKET TIME_IN_FORCE=CLS | \
+            price: An API key with a collar requires a limit price on a resting order
         new key: PRICE=9900 | price: An API key with a collar requires a market price, but the instrument has none yet
         SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC STOP_PRICE=9900 > PRICE=9800 | \
             price: A limit price cannot be added to an open order

@@ -46,9 +46,9 @@ class ClockWatchTest {
         clock.step(ofDays(3));
         assertThatThrownBy(() -> watch.checkStart(ClockOptions.DEFAULT))
                 .isInstanceOf(StartFailure.class)
-                .hasMessage("the clock shows 2026-12-28T17:00:40Z, which is 3 d 0 h after the last time of this"
-                        + " exchange, but only 40 s have passed on this machine. Set the clock. If it is right, start"
-                        + " with --exchange.confirm-clock=2026-12-28T17:00:40Z");
+                .hasMessage("the clock shows 2026-12-28T17:00:40Z, which is 3 d 0 h after the exchange's last"
+                        + " recorded time, but only 40 s have passed on this machine. Correct the clock."
+                        + " If it is already correct, start with --exchange.confirm-clock=2026-12-28T17:00:40Z");
         watch.checkStart(ClockOptions.from(Settings.of(Map.of(ClockOptions.CONFIRM, "2026-12-28T17:00Z"))));
     }
 
