@@ -44,8 +44,7 @@ class OnnxFormatTest {
         Path file = LinearModel.write(folder.resolve("trend.onnx"), WEIGHTS, Map.of());
         assertThatThrownBy(() -> new OnnxFormat().open(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "the property 'classes' is missing, expected two or more names with commas between" + " them");
+                .hasMessage("the property 'classes' is missing, expected two or more comma-separated names");
     }
 
     @Test
@@ -55,6 +54,6 @@ class OnnxFormatTest {
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
         assertThatThrownBy(() -> new OnnxFormat().open(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("it is no ONNX model: ");
+                .hasMessageStartingWith("not a valid ONNX model: ");
     }
 }

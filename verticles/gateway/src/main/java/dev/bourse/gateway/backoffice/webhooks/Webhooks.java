@@ -72,12 +72,7 @@ public final class Webhooks {
     private Counter attempts(String outcome) {
         return gateway.telemetry()
                 .counter(
-                        "gateway.webhooks",
-                        "attempts to deliver a webhook",
-                        "service",
-                        service.name(),
-                        "outcome",
-                        outcome);
+                        "gateway.webhooks", "Webhook delivery attempts", "service", service.name(), "outcome", outcome);
     }
 
     /** Returns true if the service gets webhooks. */
@@ -90,7 +85,7 @@ public final class Webhooks {
         gateway.telemetry()
                 .gauge(
                         "gateway.webhooks.open",
-                        "requests that a service has not answered",
+                        "Requests awaiting a response from an external service",
                         requests::count,
                         "service",
                         service.name());
@@ -203,7 +198,7 @@ public final class Webhooks {
             }
             delivered.increment();
             if (failing) {
-                LOG.info("{}.url receives webhooks again", service.name());
+                LOG.info("{}.url is receiving webhooks again", service.name());
             }
             failing = false;
             return REMINDER_MILLIS;
@@ -212,8 +207,7 @@ public final class Webhooks {
         private long fail(Webhook webhook, int attempt, String why) {
             failed.increment();
             if (!failing) {
-                LOG.warn(
-                        "the webhook {} to {}.url has failed and is sent again: {}", webhook.id(), service.name(), why);
+                LOG.warn("cannot deliver webhook {} to {}.url, retrying: {}", webhook.id(), service.name(), why);
             }
             failing = true;
             return retryMillis(attempt);
