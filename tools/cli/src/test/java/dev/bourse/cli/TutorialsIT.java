@@ -80,7 +80,7 @@ class TutorialsIT {
 
     @Test
     void aTraderBuysRepeatsChangesAndCancels() throws Exception {
-        assertThat(follow("start/trader.md", "jq"))
+        assertThat(follow("start/exchange.md", "jq"))
                 .containsSubsequence(
                         "\"status\":\"filled\",\"filledQuantity\":\"10\"",
                         "\"held\":\"100.00\"",
