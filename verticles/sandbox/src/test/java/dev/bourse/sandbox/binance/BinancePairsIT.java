@@ -80,7 +80,7 @@ class BinancePairsIT {
         assertThat(VenuePairs.read(file, List.of()).notes())
                 .containsExactly(
                         file + ": skipped because the status is BREAK: OLDUSDT",
-                        file + ": ignored unsupported enforced: T_PLUS_SELL",
+                        file + ": ignored unsupported filters: T_PLUS_SELL",
                         file + ": skipped because symbol must be 1 to 16 letters, digits, '.', '_' or '-': 测试USDT");
         assertThat(alice.get("ticker/24hr").list())
                 .hasSize(35)
