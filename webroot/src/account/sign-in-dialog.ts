@@ -54,7 +54,7 @@ export function registrationButton(label: string, before?: () => void): Template
   return html`<button type="button" class="button" @click=${open}>${label}</button>`;
 }
 
-/** The buttons "Sign in" and "Try it". Only those of the header have test ids. */
+/** The buttons "Log in" and "Try it". Only those of the header have test ids. */
 export function signInButtons(isHeader = false): TemplateResult {
   const demo = html`<button
     type="button"

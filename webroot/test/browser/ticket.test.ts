@@ -383,7 +383,7 @@ describe('the ticket', () => {
     await send(page, {}, 'simulated');
     await expect(page.getByTestId('toast').last()).toContainText(/simulated Sweep order .* is complete/);
 
-    await send(page, { kind: 'iceberg', price: '99', displayQuantity: '5' }, 'shows 5');
+    await send(page, { kind: 'iceberg', price: '99', displayQuantity: '5' }, 'display size 5');
     await expect(rows).toHaveText([/Iceberg/]);
     await page.keyboard.press('Shift+X');
     await confirm(page, 'Cancel all open orders');

@@ -40,9 +40,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A connection to the binary gateway. Prices are in ticks and quantities are in lots; see {@link #describe}.
  *
  * <p>Any thread can send requests. Each request method returns a request ID, which the response echoes, and fields that
- * you do not set are treated as absent. Rejections are delivered to {@link BinaryListener#onRejected}, while an {@link
- * IOException} means that the connection failed. One thread must call {@link #receive} in a loop, which also keeps the
- * connection alive.
+ * you do not set are treated as absent. Rejections are delivered to {@link BinaryListener#onRejected}, while an
+ * {@link IOException} means that the connection failed. One thread must call {@link #receive} in a loop, which also
+ * keeps the connection alive.
  */
 public final class BinaryClient implements AutoCloseable {
 
