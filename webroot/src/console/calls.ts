@@ -13,7 +13,7 @@ export class SecondOperatorNeeded extends Error {
     readonly propose: () => Promise<unknown>,
   ) {
     // Drop the last sentence of the message, which tells API clients which call to make.
-    super(refusal.message.replace(/ POST .*/, ''), { cause: refusal });
+    super(refusal.message.replace(/ Propose it with POST .*/, ''), { cause: refusal });
   }
 }
 

@@ -199,7 +199,7 @@ describe('an operator', () => {
     network.mock(/deposits$/, () => refusal('second-operator-needed', { detail }));
     await button(panel, 'Book deposit').press('Enter');
     await send(page, { account: String(trader.account), amount: '250000', reference: second.name });
-    await expect(page.getByText('The amount needs a second operator.', { exact: true })).toBeVisible();
+    await expect(page.getByText('The amount requires approval from a second operator.', { exact: true })).toBeVisible();
     await button(page, 'Propose').press('Enter');
     await expect(page.getByText('Proposal submitted for four-eyes approval.')).toBeVisible();
 

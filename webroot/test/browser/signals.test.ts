@@ -36,7 +36,7 @@ describe('signals', () => {
     const rows = page.locator('[data-panel=signals] tbody tr');
     const candles = page.locator('[data-panel=chart]').getByRole('img');
     await page.getByRole('radio', { name: 'This instrument' }).click();
-    await expect(rows).toHaveText([/Above\s*100.10\s*The short average is now above the long one of 100\.\d\d/]);
+    await expect(rows).toHaveText([/Above\s*100.10\s*The short average is now above the long average of 100\.\d\d/]);
 
     await rows.first().hover();
     await stock.trade('99.00', 1);

@@ -7578,7 +7578,7 @@ components:
           items: {$ref: '#/components/schemas/Signal'}
       examples: [{symbol: ACME, time: 1772461805000000, session: {start: 1772461804000000, open: '102.00', last: '101.50', change: '-0.50', vwap: '101.234567'},
           averages: [{kind: simple, period: 1m, price: '101.000000'}], ticks: [{time: 1772461805000000, price: '101.50', quantity: '20', aggressor: buy}],
-          signals: [{id: 'ACME:range:1:NEW_LOW:1772461804000:4', sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price of 30 minutes, price: '101.00'}]}]
+          signals: [{id: 'ACME:range:1:NEW_LOW:1772461804000:4', sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price in 30 minutes, price: '101.00'}]}]
     Signal:
       type: object
       required: [id, sequence, time, symbol, engine, version, class, strength, reason]
@@ -8044,7 +8044,7 @@ components:
         signals:
           type: array
           items: {$ref: '#/components/schemas/Signal'}
-      examples: [{signals: [{id: 'ACME:range:1:NEW_LOW:1772461804000:4', sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price of 30 minutes, price: '101.00'}]}]
+      examples: [{signals: [{id: 'ACME:range:1:NEW_LOW:1772461804000:4', sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price in 30 minutes, price: '101.00'}]}]
     AccountRisks:
       type: object
       required: [asset, accounts, sequence, since, time]

@@ -66,7 +66,7 @@ final class ExchangeInfoPairs {
             return Optional.empty();
         }
         objects(info, "exchangeFilters")
-                .forEach(filter -> notes.accept("these filters are not enforced", text(filter, "filterType")));
+                .forEach(filter -> notes.accept("ignored unsupported filters", text(filter, "filterType")));
         List<JsonObject> pairs = new ArrayList<>();
         for (JsonObject symbol : symbols) {
             String name = text(symbol, "symbol");
@@ -74,9 +74,9 @@ final class ExchangeInfoPairs {
                 continue;
             }
             if (symbol.containsKey("contractType") || Boolean.FALSE.equals(symbol.getValue("isSpotTradingAllowed"))) {
-                notes.accept("skipped, because spot trading is not allowed", name);
+                notes.accept("skipped because spot trading is not allowed", name);
             } else if (!text(symbol, "status").equals("TRADING")) {
-                notes.accept("skipped, because the status is " + text(symbol, "status"), name);
+                notes.accept("skipped because the status is " + text(symbol, "status"), name);
             } else {
                 pairs.add(instrument(symbol));
                 if (restrictsOrders(symbol)) {

@@ -153,7 +153,7 @@ class RestIT {
             "signals":[{"id":"S00005:range:1:NEW_LOW:4000:4",
             "sequence":4,"time":4000000,"symbol":"S00005","engine":"range","version":"1",
             "class":"NEW_LOW","strength":5000,"price":"101.00",
-            "reason":"The engine gives no reason. It saw last 101.00"}]}\
+            "reason":"The engine provides no reason. Inputs: last 101.00"}]}\
             """));
     }
 

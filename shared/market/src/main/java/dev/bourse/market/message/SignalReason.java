@@ -67,7 +67,7 @@ public final class SignalReason {
                 .flatMap(each -> input(each.name()).map(value -> each.name() + " " + figure(value)).stream())
                 .limit(NAMED_INPUTS)
                 .collect(Collectors.joining(", "));
-        return "The engine gives no reason" + (seen.isEmpty() ? "" : ". It saw " + seen);
+        return "The engine provides no reason" + (seen.isEmpty() ? "" : ". Inputs: " + seen);
     }
 
     private Optional<String> ofBuiltIn() {
@@ -90,14 +90,14 @@ public final class SignalReason {
 
     private String breakout(int direction, String otherwise) {
         return span(direction)
-                .map(span -> (direction > 0 ? "Highest" : "Lowest") + " price of " + span)
+                .map(span -> (direction > 0 ? "Highest" : "Lowest") + " price " + span)
                 .orElse(otherwise);
     }
 
     private String crossing(int direction, String average) {
-        return "The short average is now " + (direction > 0 ? "above" : "below") + " the long one"
+        return "The short average is now " + (direction > 0 ? "above" : "below") + " the long average"
                 + span(direction)
-                        .map(span -> ", at the " + (direction > 0 ? "highest" : "lowest") + " price of " + span)
+                        .map(span -> ", at the " + (direction > 0 ? "highest" : "lowest") + " price " + span)
                         .orElse(" of " + average);
     }
 
@@ -106,12 +106,12 @@ public final class SignalReason {
      */
     private Optional<String> span(int direction) {
         if (input(direction > 0 ? DAY_HIGH : DAY_LOW).isPresent()) {
-            return Optional.of("the day");
+            return Optional.of("of the day");
         }
         return input(BREAKOUT)
                 .map(minutes -> direction * minutes.longValue())
                 .filter(minutes -> minutes > 1)
-                .map(minutes -> minutes < HOURS_FROM ? minutes + " minutes" : minutes / 60 + " hours");
+                .map(minutes -> "in " + (minutes < HOURS_FROM ? minutes + " minutes" : minutes / 60 + " hours"));
     }
 
     private String distance(String side, String mean) {

@@ -347,7 +347,7 @@ class BrowserClientsTest extends ClientsFixture {
             {"type":"frame","sequence":2,"time":200,"skipped":0,"live":true,\
             "rows":[[0,50,10100,10,"NEW_HIGH"]],\
             "signals":[[1,1000,"S00000","range","1","NEW_HIGH",\
-            "The engine gives no reason. It saw last 101.00",10100,2]]}\
+            "The engine provides no reason. Inputs: last 101.00",10100,2]]}\
             """);
     }
 
