@@ -91,7 +91,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- Generates the class Api from openapi.yaml, unless neither it nor the generator has changed. -->
+      <!-- Generates Api, Call, Body and Parameters from openapi.yaml, unless neither it nor the generator has changed. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -140,7 +140,7 @@
                 </classpath>
                 <argument>src/build/java/dev/bourse/platform/generator/ApiGenerator.java</argument>
                 <argument>src/main/resources/api/openapi.yaml</argument>
-                <argument>target/generated-sources/api/dev/bourse/platform/api/Api.java</argument>
+                <argument>target/generated-sources/api/dev/bourse/platform</argument>
               </arguments>
             </configuration>
           </execution>

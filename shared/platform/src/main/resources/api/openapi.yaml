@@ -52,7 +52,6 @@ paths:
       operationId: contract
       tags: [Sessions]
       summary: Get this document
-      description: No login needed.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -67,7 +66,7 @@ paths:
       operationId: time
       tags: [Sessions]
       summary: Get the time of the server
-      description: 'No login needed. A client whose clock is wrong can sign its requests with this time.'
+      description: A client whose clock is wrong can sign its requests with this time.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -83,9 +82,10 @@ paths:
       tags: [Users]
       summary: Register as a trader
       description: >-
-        No login needed. Send no access token. The new user can log in at once. To trade, open an account and have it verified. If
-        registration is closed, an operator must create the user.
+        Send no access token. The new user can log in at once. To trade, open an account and have it verified. If registration is closed, an
+        operator must create the user.
       x-roles: [public]
+      x-scope: credentials
       security: []
       requestBody:
         required: true
@@ -105,9 +105,10 @@ paths:
       tags: [Sessions]
       summary: Create a demo trader with money
       description: >-
-        No login needed. Send no access token. The call needs a simulated market and a client on the machine of the exchange. The
-        trader is logged in and has a verified account with 100,000 USD. Its session ends after a year without a refresh.
+        Send no access token. The call needs a simulated market and a client on the machine of the exchange. The trader is logged in and has
+        a verified account with 100,000 USD. Its session ends after a year without a refresh.
       x-roles: [public]
+      x-scope: credentials
       security: []
       responses:
         '201':
@@ -121,9 +122,10 @@ paths:
       tags: [Users]
       summary: Give your demo trader a name and a password
       description: >-
-        Roles: trader. API keys cannot make this call. It works once, for a user from POST /v1/demo. The user can then log in with the new
-        name, and keeps its session, keys, account and first name.
+        It works once, for a user from POST /v1/demo. The user can then log in with the new name, and keeps its session, keys, account and
+        first name.
       x-roles: [trader]
+      x-scope: credentials
       requestBody:
         required: true
         content:
@@ -141,10 +143,9 @@ paths:
       operationId: changePassword
       tags: [Users]
       summary: Change your password
-      description: >-
-        Roles: trader, operator, auditor. API keys cannot make this call. All your sessions end. Your keys are revoked unless keepKeys is
-        true.
+      description: All your sessions end. Your keys are revoked unless keepKeys is true.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       x-second-factor: true
       requestBody:
@@ -164,8 +165,7 @@ paths:
       operationId: secondFactor
       tags: [Users]
       summary: Get the state of your second factor
-      description: >-
-        Roles: trader, operator, auditor. A second factor is an authenticator app (TOTP, RFC 6238) with ten recovery codes.
+      description: A second factor is an authenticator app (TOTP, RFC 6238) with ten recovery codes.
       x-roles: [trader, operator, auditor]
       responses:
         '200':
@@ -179,9 +179,10 @@ paths:
       tags: [Users]
       summary: Begin to enrol a second factor
       description: >-
-        Roles: trader, operator, auditor. API keys cannot make this call. Put the secret into your app, then confirm it within 15 minutes.
-        Nothing changes until then. To replace a factor, send one of its codes in the header Bourse-Code.
+        Put the secret into your app, then confirm it within 15 minutes. Nothing changes until then. To replace a factor, send one of its
+        codes in the header Bourse-Code.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       x-second-factor: true
       requestBody:
@@ -201,9 +202,10 @@ paths:
       tags: [Users]
       summary: Confirm a second factor with its first code
       description: >-
-        Roles: trader, operator, auditor. API keys cannot make this call. All your sessions end, and the answer has a new one. Your keys are
-        revoked unless keepKeys is true. Only this answer has the recovery codes.
+        All your sessions end, and the answer has a new one. Your keys are revoked unless keepKeys is true. Only this answer has the
+        recovery codes.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       requestBody:
         required: true
@@ -221,9 +223,9 @@ paths:
       operationId: removeSecondFactor
       tags: [Users]
       summary: Remove your second factor
-      description: >-
-        Roles: trader, operator, auditor. API keys cannot make this call. Operators and auditors of a real market can only replace theirs.
+      description: Operators and auditors of a real market can only replace theirs.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       x-second-factor: true
       responses:
@@ -238,9 +240,9 @@ paths:
       operationId: renewRecoveryCodes
       tags: [Users]
       summary: Get new recovery codes
-      description: >-
-        Roles: trader, operator, auditor. API keys cannot make this call. The old codes stop working. Only this answer has the new ones.
+      description: The old codes stop working. Only this answer has the new ones.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       x-second-factor: true
       requestBody:
@@ -260,7 +262,6 @@ paths:
       operationId: users
       tags: [Users]
       summary: List all users, oldest first
-      description: 'Roles: operator, auditor.'
       x-roles: [operator, auditor]
       parameters:
         - $ref: '#/components/parameters/After'
@@ -277,8 +278,8 @@ paths:
       operationId: createUser
       tags: [Users]
       summary: Create a user with any role
-      description: 'Roles: operator. API keys cannot make this call.'
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case:
         harm: loss
         can: make an accomplice an operator or an auditor
@@ -302,7 +303,6 @@ paths:
       operationId: user
       tags: [Users]
       summary: Get a user with its keys and the number of its sessions
-      description: 'Roles: operator, auditor.'
       x-roles: [operator, auditor]
       parameters:
         - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
@@ -317,10 +317,9 @@ paths:
       operationId: changeUser
       tags: [Users]
       summary: Disable or enable a user
-      description: >-
-        Roles: operator. API keys cannot make this call. The sessions of a disabled user end, and its keys are rejected. The last operator
-        cannot be disabled.
+      description: The sessions of a disabled user end, and its keys are rejected. The last operator cannot be disabled.
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case:
         harm: loss
         can: let a thief in again or lock staff out
@@ -346,10 +345,9 @@ paths:
       operationId: changeRole
       tags: [Users]
       summary: Give a user another role
-      description: >-
-        Roles: operator. API keys cannot make this call. All sessions of the user end, and its keys are revoked.
-        The owner of an account and the last operator keep their roles.
+      description: All sessions of the user end, and its keys are revoked. The owner of an account and the last operator keep their roles.
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case:
         harm: loss
         can: make an accomplice an operator
@@ -375,9 +373,10 @@ paths:
       tags: [Users]
       summary: Attach an account that has no user
       description: >-
-        Roles: operator. API keys cannot make this call. The trader becomes the owner of the account with its money, orders and verification,
-        so check the person's identity first. The trader must have no other open account.
+        The trader becomes the owner of the account with its money, orders and verification, so check the person's identity first. The
+        trader must have no other open account.
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case:
         harm: loss
         can: give an account to an accomplice
@@ -401,8 +400,9 @@ paths:
       operationId: detachAccount
       tags: [Users]
       summary: Undo the attachment of an account
-      description: 'Roles: operator. API keys cannot make this call. A user who has handed in identity documents keeps the account.'
+      description: A user who has handed in identity documents keeps the account.
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case:
         harm: loss
         can: take an account from its owner
@@ -422,8 +422,7 @@ paths:
       operationId: unattachedAccounts
       tags: [Users]
       summary: List the accounts that have no user
-      description: >-
-        Roles: operator, auditor. These are the open accounts whose users the database has lost. For the next page, set after to next.
+      description: These are the open accounts whose users the database has lost. For the next page, set after to next.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only accounts with a higher number}
@@ -440,8 +439,9 @@ paths:
       operationId: resetPassword
       tags: [Users]
       summary: Reset the password of a user
-      description: 'Roles: operator. API keys cannot make this call. All sessions of the user end. Its keys are revoked unless keepKeys is true.'
+      description: All sessions of the user end. Its keys are revoked unless keepKeys is true.
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case:
         harm: loss
         can: let the caller act as the user
@@ -466,9 +466,9 @@ paths:
       operationId: resetSecondFactor
       tags: [Users]
       summary: Remove the second factor of a user who has lost it
-      description: >-
-        Roles: operator. API keys cannot make this call. All sessions of the user end, and its keys are revoked. The password stays.
+      description: All sessions of the user end, and its keys are revoked. The password stays.
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case:
         harm: loss
         can: open an account to whoever has its password
@@ -488,8 +488,8 @@ paths:
       operationId: endSessions
       tags: [Users]
       summary: End all sessions of a user
-      description: 'Roles: operator. API keys cannot make this call.'
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case: {harm: outage, can: sign a user out}
       parameters:
         - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
@@ -505,8 +505,9 @@ paths:
       operationId: revokeUserKey
       tags: [Users]
       summary: Revoke a key of a user
-      description: 'Roles: operator. API keys cannot make this call. Connections that use the key are closed.'
+      description: Connections that use the key are closed.
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case: {harm: outage, can: lock a user's program out}
       parameters:
         - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
@@ -523,7 +524,7 @@ paths:
       operationId: proposals
       tags: [Proposals]
       summary: List proposals, newest first
-      description: 'Roles: operator, auditor. Proposals are listed for 30 days, and the audit log keeps them for longer.'
+      description: Proposals are listed for 30 days, and the audit log keeps them for longer.
       x-roles: [operator, auditor]
       parameters:
         - $ref: '#/components/parameters/After'
@@ -541,9 +542,10 @@ paths:
       tags: [Proposals]
       summary: Ask a second operator to approve a call
       description: >-
-        Roles: operator. Use it for a call that was refused with the code second-operator-needed. Nothing is executed yet. The proposal expires
-        after 24 hours.
+        Use it for a call that was refused with the code second-operator-needed. Nothing is executed yet. The proposal expires after 24
+        hours.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: none, can: ask another operator}
       requestBody:
         required: true
@@ -562,8 +564,8 @@ paths:
       operationId: refuseProposal
       tags: [Proposals]
       summary: Refuse a proposal, or withdraw one's own
-      description: 'Roles: operator.'
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: outage, can: block what other operators propose}
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the proposal}
@@ -580,9 +582,10 @@ paths:
       tags: [Proposals]
       summary: Approve the proposal of another operator, and so execute its call
       description: >-
-        Roles: operator. API keys cannot make this call. If the proposed call is refused, its error is the answer, and the proposal stays open.
-        After a status of 500 or more, look whether the call has had its effect before you propose it again.
+        If the proposed call is refused, its error is the answer, and the proposal stays open. After a status of 500 or more, look whether
+        the call has had its effect before you propose it again.
       x-roles: [operator]
+      x-scope: credentials
       x-worst-case: {harm: none, can: execute what another operator has proposed}
       x-second-factor: true
       parameters:
@@ -600,8 +603,9 @@ paths:
       tags: [Audit]
       summary: Read the audit log
       description: >-
-        Roles: operator, auditor. The log has the calls of operators, except public ones. It also has the calls of all users about logins, passwords,
-        users and keys, the reads of reports and of the history, and the changes by bourse config and bourse engine. For the next page, set after to next. The last page has no next, and other pages can be short or empty.
+        The log has the calls of operators, except public ones. It also has the calls of all users about logins, passwords, users and keys,
+        the reads of reports and of the history, and the changes by bourse config and bourse engine. For the next page, set after to next.
+        The last page has no next, and other pages can be short or empty.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only entries that follow this one}
@@ -625,9 +629,10 @@ paths:
       tags: [Audit]
       summary: Record a read of a report or of the history
       description: >-
-        Roles: trader, operator, auditor. Reporting and the history make this call with the access token of the user who reads, and refuse the read
-        if it fails. Clients do not need it. The entries of a user have a limit of bytes a day.
+        Reporting and the history make this call with the access token of the user who reads, and refuse the read if it fails. Clients do
+        not need it. The entries of a user have a limit of bytes a day.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: add a read in the caller's name to the audit log}
       requestBody:
         required: true
@@ -647,8 +652,8 @@ paths:
       tags: [Audit]
       summary: Check that no entry of the audit log was changed or removed
       description: >-
-        Roles: operator, auditor. The hash of each entry covers the entry before. A response checks some thousand entries. If it has next, set after to
-        next to check the following ones. Note last and hash elsewhere: if newer entries are removed together, only your note shows it.
+        The hash of each entry covers the entry before. A response checks some thousand entries. If it has next, set after to next to check
+        the following ones. Note last and hash elsewhere: if newer entries are removed together, only your note shows it.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Check entries with a higher number}
@@ -665,10 +670,11 @@ paths:
       tags: [Sessions]
       summary: Log in
       description: >-
-        Send no access token with this call. If you have a second factor, send a code in the header Bourse-Code.
-        After several wrong passwords or codes, the response has status 429. Its header Retry-After has the
-        seconds to wait. A user can have 20 sessions. A further login ends the oldest one.
+        Send no access token with this call. If you have a second factor, send a code in the header Bourse-Code. After several wrong
+        passwords or codes, the response has status 429. Its header Retry-After has the seconds to wait. A user can have 20 sessions. A
+        further login ends the oldest one.
       x-roles: [public]
+      x-scope: credentials
       x-second-factor: true
       security: []
       requestBody:
@@ -688,9 +694,10 @@ paths:
       tags: [Sessions]
       summary: Get new tokens for your session
       description: >-
-        Send no access token with this call. Each refresh token works once. If it is used again, the session ends. A page that logged in with
-        its origin in the header Bourse-Page sends that header and its cookie instead of a body.
+        Send no access token with this call. Each refresh token works once. If it is used again, the session ends. A page that logged in
+        with its origin in the header Bourse-Page sends that header and its cookie instead of a body.
       x-roles: [public]
+      x-scope: credentials
       security: []
       requestBody:
         required: true
@@ -708,8 +715,9 @@ paths:
       operationId: logOut
       tags: [Sessions]
       summary: Log out
-      description: 'Roles: trader, operator, auditor. API keys cannot make this call. The session of the access token ends.'
+      description: The session of the access token ends.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       responses:
         '200':
@@ -723,7 +731,7 @@ paths:
       operationId: endedSessions
       tags: [Sessions]
       summary: Get the signed list of ended sessions
-      description: No login needed. Services that check access tokens themselves need the list to reject the tokens of ended sessions.
+      description: Services that check access tokens themselves need the list to reject the tokens of ended sessions.
       x-roles: [public, trader, operator, auditor]
       security: []
       parameters:
@@ -740,7 +748,7 @@ paths:
       operationId: preferences
       tags: [Users]
       summary: List your preferences
-      description: 'Roles: trader, operator, auditor. Preferences are JSON documents that only you can read, such as the layouts of the page.'
+      description: Preferences are JSON documents that only you can read, such as the layouts of the page.
       x-roles: [trader, operator, auditor]
       responses:
         '200':
@@ -754,7 +762,7 @@ paths:
       operationId: preference
       tags: [Users]
       summary: Get a preference
-      description: 'Roles: trader, operator, auditor. If you have not saved this document, the answer has no content.'
+      description: If you have not saved this document, the answer has no content.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
@@ -769,8 +777,9 @@ paths:
       operationId: savePreference
       tags: [Users]
       summary: Save a preference
-      description: 'Roles: trader, operator, auditor. API keys cannot make this call. You can have 64 documents with 1 MiB in all, or 32 KiB until you are verified.'
+      description: You can have 64 documents with 1 MiB in all, or 32 KiB until you are verified.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
         - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
@@ -791,10 +800,10 @@ paths:
       tags: [Users]
       summary: Change items of a preference
       description: >-
-        Roles: trader, operator, auditor. API keys cannot make this call. The changes are applied together and in order, and all other
-        items stay. A change within an item that was removed does nothing. A document that you have not saved begins as an empty object.
-        The limits are those of saving.
+        The changes are applied together and in order, and all other items stay. A change within an item that was removed does nothing. A
+        document that you have not saved begins as an empty object. The limits are those of saving.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
         - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
@@ -814,8 +823,9 @@ paths:
       operationId: deletePreference
       tags: [Users]
       summary: Delete a preference
-      description: 'Roles: trader, operator, auditor. API keys cannot make this call. An unknown name is no error.'
+      description: An unknown name is no error.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
         - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
@@ -831,7 +841,7 @@ paths:
       operationId: alerts
       tags: [Alerts]
       summary: List your alerts and what has fired
-      description: 'Roles: trader, operator, auditor. Your last 100 firings are kept, or 20 until you are verified.'
+      description: Your last 100 firings are kept, or 20 until you are verified.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: version, in: query, schema: {type: string, minLength: 1, maxLength: 20}, description: 'The version of your last answer. If nothing has changed, the answer has no other field'}
@@ -847,8 +857,9 @@ paths:
       operationId: setAlert
       tags: [Alerts]
       summary: Create or change an alert
-      description: 'Roles: trader, operator, auditor. It waits from now on. You can have 100 alerts, or 20 until you are verified. An API key needs the scope trade.'
+      description: It waits from now on. You can have 100 alerts, or 20 until you are verified. An API key needs the scope trade.
       x-roles: [trader, operator, auditor]
+      x-scope: trade
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Id that you choose}
@@ -868,8 +879,9 @@ paths:
       operationId: deleteAlert
       tags: [Alerts]
       summary: Delete an alert
-      description: 'Roles: trader, operator, auditor. An unknown id is no error.'
+      description: An unknown id is no error.
       x-roles: [trader, operator, auditor]
+      x-scope: trade
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Id that you choose}
@@ -885,8 +897,9 @@ paths:
       operationId: markFiringsSeen
       tags: [Alerts]
       summary: Mark firings as seen
-      description: 'Roles: trader, operator, auditor. The page announces the others when you return.'
+      description: The page announces the others when you return.
       x-roles: [trader, operator, auditor]
+      x-scope: trade
       x-worst-case: {harm: none, can: change the caller's own data}
       requestBody:
         required: true
@@ -905,8 +918,9 @@ paths:
       operationId: setWebhook
       tags: [Alerts]
       summary: Set the webhook for your alerts
-      description: 'Roles: trader, operator, auditor. API keys cannot make this call. Each call creates a new secret, which only its answer has.'
+      description: Each call creates a new secret, which only its answer has.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       requestBody:
         required: true
@@ -924,8 +938,9 @@ paths:
       operationId: deleteWebhook
       tags: [Alerts]
       summary: Delete your webhook
-      description: 'Roles: trader, operator, auditor. API keys cannot make this call. Firings that wait for it are not sent.'
+      description: Firings that wait for it are not sent.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       responses:
         '200':
@@ -939,8 +954,9 @@ paths:
       operationId: testWebhook
       tags: [Alerts]
       summary: Send a test to your webhook
-      description: 'Roles: trader, operator, auditor. API keys cannot make this call. It sends a message of the type alert.test once.'
+      description: It sends a message of the type alert.test once.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       responses:
         '200':
@@ -954,7 +970,6 @@ paths:
       operationId: keys
       tags: [Users]
       summary: List your API keys
-      description: 'Roles: trader, operator, auditor.'
       x-roles: [trader, operator, auditor]
       responses:
         '200':
@@ -968,9 +983,9 @@ paths:
       tags: [Users]
       summary: Create an API key
       description: >-
-        Roles: trader, operator, auditor. API keys cannot make this call. Programs sign their requests with the secret of the key. Only this
-        response contains the secret. A user can have 20 keys.
+        Programs sign their requests with the secret of the key. Only this response contains the secret. A user can have 20 keys.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       x-second-factor: true
       requestBody:
@@ -990,8 +1005,9 @@ paths:
       operationId: revokeKey
       tags: [Users]
       summary: Revoke one of your API keys
-      description: 'Roles: trader, operator, auditor. API keys cannot make this call. Connections that use the key are closed.'
+      description: Connections that use the key are closed.
       x-roles: [trader, operator, auditor]
+      x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
         - {name: key, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Id of the key}
@@ -1008,18 +1024,19 @@ paths:
       tags: [Orders]
       summary: Place an order
       description: >-
-        Roles: trader. Prices follow the tickSize or tickTable of the instrument, and quantities are multiples of its lotSize. Limit orders need
-        a price. Stop orders need a stopPrice, and stop-limit orders need both. A stop order to buy also needs a price, the highest one that
-        it may pay, unless it is reduceOnly. timeInForce decides how long the order stays open: gtc until you cancel it, day until the trading day ends, gtd until
-        expireTime. With ioc, the order trades at once and the rest is cancelled. With fok, it trades completely at once or is rejected.
-        fok-budget is fok for limit orders with funds in place of a price: a buy costs at most the funds, and a sell yields at least the
-        funds. A limit or market order with opg only takes part in the next opening auction, with cls in the closing auction, and with gfa in
-        each auction of the day. In an auction, a market order waits for its end, and a buy holds a fifth more than the last price.
-        To repeat a request safely, send a clientOrderId. The exchange then places the order only once.
-        It recognises the id while the order is open, for 15 seconds, and while it is one of the account's latest 10.
-        An order needs a quantity or an amount. An oco order rests at its price, and becomes a stop order at its stopPrice. docs/concepts/orders.md
-        explains oco, trailing stop and bracket orders.
+        Prices follow the tickSize or tickTable of the instrument, and quantities are multiples of its lotSize. Limit orders need a price.
+        Stop orders need a stopPrice, and stop-limit orders need both. A stop order to buy also needs a price, the highest one that it may
+        pay, unless it is reduceOnly. timeInForce decides how long the order stays open: gtc until you cancel it, day until the trading day
+        ends, gtd until expireTime. With ioc, the order trades at once and the rest is cancelled. With fok, it trades completely at once or
+        is rejected. fok-budget is fok for limit orders with funds in place of a price: a buy costs at most the funds, and a sell yields at
+        least the funds. A limit or market order with opg only takes part in the next opening auction, with cls in the closing auction, and
+        with gfa in each auction of the day. In an auction, a market order waits for its end, and a buy holds a fifth more than the last
+        price. To repeat a request safely, send a clientOrderId. The exchange then places the order only once. It recognises the id while
+        the order is open, for 15 seconds, and while it is one of the account's latest 10. An order needs a quantity or an amount. An oco
+        order rests at its price, and becomes a stop order at its stopPrice. docs/concepts/orders.md explains oco, trailing stop and bracket
+        orders.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
@@ -1045,9 +1062,10 @@ paths:
       tags: [Orders]
       summary: Preview an order
       description: >-
-        Roles: trader. A dry run: the exchange checks the order and calculates its trades, but changes nothing. Hidden quantity of iceberg
-        orders is not counted, so the real order can get better prices.
+        A dry run: the exchange checks the order and calculates its trades, but changes nothing. Hidden quantity of iceberg orders is not
+        counted, so the real order can get better prices.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
@@ -1067,8 +1085,7 @@ paths:
       operationId: order
       tags: [Orders]
       summary: Get an order
-      description: >-
-        Roles: trader, auditor. Traders see only their own orders. By default, the newest 200,000 ended orders of the exchange are stored.
+      description: Traders see only their own orders. By default, the newest 200,000 ended orders of the exchange are stored.
       x-roles: [trader, auditor]
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
@@ -1085,9 +1102,10 @@ paths:
       tags: [Orders]
       summary: Change an open order
       description: >-
-        Roles: trader. An absent field stays unchanged. The order loses its place in the queue if a price or its peak changes or its quantity grows. If
-        the new quantity is not above the filled quantity, the order is cancelled.
+        An absent field stays unchanged. The order loses its place in the queue if a price or its peak changes or its quantity grows. If the
+        new quantity is not above the filled quantity, the order is cancelled.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
         - {$ref: '#/components/parameters/FirmAccount'}
@@ -1107,8 +1125,8 @@ paths:
       operationId: cancelOrder
       tags: [Orders]
       summary: Cancel an order
-      description: 'Roles: trader.'
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
         - {$ref: '#/components/parameters/FirmAccount'}
@@ -1124,7 +1142,7 @@ paths:
       operationId: orders
       tags: [Orders]
       summary: List orders, oldest first
-      description: 'Roles: trader, auditor. For the next page, set after to next. The last page has no next, and other pages can be short or empty.'
+      description: For the next page, set after to next. The last page has no next, and other pages can be short or empty.
       x-roles: [trader, auditor]
       parameters:
         - {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only orders in this instrument}
@@ -1143,8 +1161,8 @@ paths:
       operationId: cancelOrders
       tags: [Orders]
       summary: Cancel all your open orders in an instrument
-      description: 'Roles: trader.'
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {name: symbol, in: query, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
         - {$ref: '#/components/parameters/FirmAccount'}
@@ -1162,9 +1180,10 @@ paths:
       tags: [Orders]
       summary: Place, change and cancel several orders
       description: >-
-        Roles: trader. The exchange executes the commands in order, with no other command in between. A rejected command does not stop the
-        others. Each command counts for the rate limit.
+        The exchange executes the commands in order, with no other command in between. A rejected command does not stop the others. Each
+        command counts for the rate limit.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
@@ -1184,9 +1203,9 @@ paths:
       operationId: cancelAfter
       tags: [Orders]
       summary: Set the dead man's switch
-      description: >-
-        Roles: trader. The exchange cancels all your open orders after the time, unless you make this call again before.
+      description: The exchange cancels all your open orders after the time, unless you make this call again before.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
@@ -1206,8 +1225,9 @@ paths:
       operationId: cancelAll
       tags: [Orders]
       summary: Cancel all your open orders
-      description: 'Roles: trader. Also stops your algorithms, which the response does not count.'
+      description: Also stops your algorithms, which the response does not count.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
         - {name: side, in: query, schema: {type: string, enum: [buy, sell]}, description: 'Cancels only the orders of this side. Default: both'}
@@ -1224,8 +1244,8 @@ paths:
       tags: [Orders]
       summary: List executions, oldest first
       description: >-
-        Roles: trader, auditor. An execution is a trade of one of your orders, with the terms that it has now. For the next page, set after to next. The last page has no
-        next, and other pages can be short or empty.
+        An execution is a trade of one of your orders, with the terms that it has now. For the next page, set after to next. The last page
+        has no next, and other pages can be short or empty.
       x-roles: [trader, auditor]
       parameters:
         - {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only executions in this instrument}
@@ -1249,8 +1269,8 @@ paths:
       tags: [Orders]
       summary: List the events of your orders, oldest first
       description: >-
-        Roles: trader. The WebSocket /v1/stream sends the same events live. For the next page, set after to next. The last page has no next,
-        and other pages can be short or empty.
+        The WebSocket /v1/stream sends the same events live. For the next page, set after to next. The last page has no next, and other
+        pages can be short or empty.
       x-roles: [trader]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: 'Only events after this sequence. Default: all'}
@@ -1270,7 +1290,7 @@ paths:
       operationId: account
       tags: [Accounts]
       summary: Get an account with its balances
-      description: 'Roles: trader, operator, auditor. Traders see only their own accounts.'
+      description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
@@ -1286,9 +1306,11 @@ paths:
       tags: [Accounts]
       summary: Open your account
       description: >-
-        Roles: trader. Send your legal name and the names and digests of your documents, then each file with PUT /v1/account/documents/DIGEST. The identity service or an
-        operator then verifies the account. While it waits, or after a rejection, you can send another name or other documents with the same call.
+        Send your legal name and the names and digests of your documents, then each file with PUT /v1/account/documents/DIGEST. The identity
+        service or an operator then verifies the account. While it waits, or after a rejection, you can send another name or other documents
+        with the same call.
       x-roles: [trader]
+      x-scope: trade
       requestBody:
         required: true
         content:
@@ -1307,9 +1329,10 @@ paths:
       tags: [Accounts]
       summary: Send the file of a document
       description: >-
-        Roles: trader. API keys cannot make this call. First list the document with POST /v1/account. The gateway stores the file encrypted,
-        for the operators who verify the account. A file can have 2 MB (gateway.max-document).
+        First list the document with POST /v1/account. The gateway stores the file encrypted, for the operators who verify the account. A
+        file can have 2 MB (gateway.max-document).
       x-roles: [trader]
+      x-scope: credentials
       parameters:
         - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 hexadecimal digits in lower case}, description: Digest of the document}
       requestBody:
@@ -1330,10 +1353,10 @@ paths:
       tags: [Accounts]
       summary: Engage or release the kill switch of an account
       description: >-
-        Roles: trader, operator. The firm roles admin and risk can engage it, and only operators release it.
-        The kill switch cancels all open orders of the account. While it is engaged, the account cannot place orders or
-        withdraw.
+        The firm roles admin and risk can engage it, and only operators release it. The kill switch cancels all open orders of the account.
+        While it is engaged, the account cannot place orders or withdraw.
       x-roles: [trader, operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let an account that does harm trade again
@@ -1359,7 +1382,7 @@ paths:
       operationId: accountOrders
       tags: [Accounts]
       summary: List the orders of any account, oldest first
-      description: 'Roles: operator, auditor. For the next page, set after to next. The last page has no next, and other pages can be short or empty.'
+      description: For the next page, set after to next. The last page has no next, and other pages can be short or empty.
       x-roles: [operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of an account or a firm}
@@ -1379,8 +1402,9 @@ paths:
       operationId: cancelAccountOrder
       tags: [Accounts]
       summary: Cancel an order of any account
-      description: 'Roles: operator. The owner sees the reason requested, and the audit log names the operator.'
+      description: The owner sees the reason requested, and the audit log names the operator.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: outage, can: cancel an order that its owner needs}
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the account that has the order}
@@ -1397,7 +1421,7 @@ paths:
       operationId: tradeOfExecution
       tags: [Accounts]
       summary: Show a trade with both sides
-      description: 'Roles: operator, auditor. The gateway reads it from the outputs of the exchange.'
+      description: The gateway reads it from the outputs of the exchange.
       x-roles: [operator, auditor]
       parameters:
         - {name: execution, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the execution of either side}
@@ -1414,8 +1438,9 @@ paths:
       operationId: cancelTrade
       tags: [Accounts]
       summary: Cancel a trade
-      description: 'Roles: operator. In a real market, it needs a second operator. Shares, money and fees go back. It can be repeated safely.'
+      description: In a real market, it needs a second operator. Shares, money and fees go back. It can be repeated safely.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: take a trader's gain away
@@ -1440,8 +1465,9 @@ paths:
       operationId: correctTrade
       tags: [Accounts]
       summary: Correct the price or the quantity of a trade
-      description: 'Roles: operator. In a real market, it needs a second operator. It can be repeated safely.'
+      description: In a real market, it needs a second operator. It can be repeated safely.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: move money between the two sides of a trade
@@ -1466,9 +1492,9 @@ paths:
       operationId: closeAccount
       tags: [Accounts]
       summary: Close an account permanently
-      description: 'Roles: trader, operator. Traders need the firm role admin.
-        The account must have no balances and no open orders.'
+      description: Traders need the firm role admin. The account must have no balances and no open orders.
       x-roles: [trader, operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: put an account out of reach of corrections
@@ -1487,8 +1513,7 @@ paths:
       operationId: feeSchedule
       tags: [Accounts]
       summary: Get the fee schedule of an account
-      description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts.
+      description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the account or firm}
@@ -1504,9 +1529,10 @@ paths:
       tags: [Accounts]
       summary: Set the fee schedule of an account or a firm
       description: >-
-        Roles: operator. The schedule replaces the earlier one, and applies to new orders in all instruments instead of their fees. That of a firm
-        applies to its accounts that have none.
+        The schedule replaces the earlier one, and applies to new orders in all instruments instead of their fees. That of a firm applies to
+        its accounts that have none.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: charge a customer any amount or pay rebates to an accomplice
@@ -1529,9 +1555,9 @@ paths:
       operationId: removeFeeSchedule
       tags: [Accounts]
       summary: Remove the fee schedule of an account or a firm
-      description: >-
-        Roles: operator. New orders then pay the schedule of the firm, or the fees of their instrument.
+      description: New orders then pay the schedule of the firm, or the fees of their instrument.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: charge a customer more than was agreed
@@ -1550,7 +1576,7 @@ paths:
       operationId: accountLimits
       tags: [Accounts]
       summary: Get the limits of an account
-      description: 'Roles: trader, operator, auditor. Traders see only their own accounts.'
+      description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
@@ -1566,10 +1592,10 @@ paths:
       tags: [Accounts]
       summary: Set limits of an account
       description: >-
-        Roles: trader, operator. Traders need the firm role admin or risk. Only operators set the limits of a whole firm.
-        The limits apply from the next order on, in addition to those of the instruments. An absent limit stays unchanged,
-        null removes it, and 0 allows nothing.
+        Traders need the firm role admin or risk. Only operators set the limits of a whole firm. The limits apply from the next order on, in
+        addition to those of the instruments. An absent limit stays unchanged, null removes it, and 0 allows nothing.
       x-roles: [trader, operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: lift the limits of an accomplice
@@ -1595,8 +1621,6 @@ paths:
       operationId: firms
       tags: [Firms]
       summary: List the firms
-      description: >-
-        Roles: operator, auditor.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -1610,9 +1634,10 @@ paths:
       tags: [Firms]
       summary: Create a firm, or change the firm with this name
       description: >-
-        Roles: operator. The number of a firm stands for all its accounts in limits, kill switches, mass cancels, lists and reports.
-        docs/guides/brokers.md explains firms.
+        The number of a firm stands for all its accounts in limits, kill switches, mass cancels, lists and reports. docs/guides/brokers.md
+        explains firms.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: admit accounts that nobody has verified
@@ -1637,9 +1662,9 @@ paths:
       tags: [Firms]
       summary: Open accounts of a firm
       description: >-
-        Roles: trader, operator. Traders need the firm role admin. The accounts are verified at once. A name that exists returns its
-        account with status 200.
+        Traders need the firm role admin. The accounts are verified at once. A name that exists returns its account with status 200.
       x-roles: [trader, operator]
+      x-scope: operate
       x-worst-case: {harm: none, can: open empty accounts up to the maximum of the firm}
       parameters:
         - {$ref: '#/components/parameters/Firm'}
@@ -1660,8 +1685,7 @@ paths:
       operationId: members
       tags: [Firms]
       summary: List the members of a firm
-      description: >-
-        Roles: trader, operator, auditor. Traders need the firm role admin.
+      description: Traders need the firm role admin.
       x-roles: [trader, operator, auditor]
       parameters:
         - {$ref: '#/components/parameters/Firm'}
@@ -1676,9 +1700,9 @@ paths:
       operationId: addMember
       tags: [Firms]
       summary: Create a user who is a member of a firm
-      description: >-
-        Roles: trader, operator. Traders need the firm role admin.
+      description: Traders need the firm role admin.
       x-roles: [trader, operator]
+      x-scope: credentials
       x-worst-case: {harm: loss, can: give an accomplice the accounts of a firm}
       x-second-factor: true
       parameters:
@@ -1701,9 +1725,10 @@ paths:
       tags: [Firms]
       summary: Change the role and the accounts of a member
       description: >-
-        Roles: trader, operator. Traders need the firm role admin. The change also applies to open connections and to API keys.
-        Without accounts, a member keeps the restriction, unless the new role is admin.
+        Traders need the firm role admin. The change also applies to open connections and to API keys. Without accounts, a member keeps the
+        restriction, unless the new role is admin.
       x-roles: [trader, operator]
+      x-scope: credentials
       x-worst-case:
         harm: loss
         can: give an accomplice the accounts of a firm
@@ -1731,8 +1756,7 @@ paths:
       operationId: memberAudit
       tags: [Firms]
       summary: Read the audit log of a member
-      description: >-
-        Roles: trader. Traders need the firm role admin. For the next page, set after to next.
+      description: Traders need the firm role admin. For the next page, set after to next.
       x-roles: [trader]
       parameters:
         - {$ref: '#/components/parameters/Firm'}
@@ -1752,9 +1776,7 @@ paths:
       operationId: accounts
       tags: [Firms]
       summary: List the accounts of a firm
-      description: >-
-        Roles: trader, operator, auditor. Members get the accounts that they can read, and other traders get none. For the next page, set
-        after to next.
+      description: Members get the accounts that they can read, and other traders get none. For the next page, set after to next.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: firm, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the firm. Only for operators and auditors}
@@ -1773,9 +1795,7 @@ paths:
       operationId: allocations
       tags: [Firms]
       summary: List allocations and give-ups, newest first
-      description: >-
-        Roles: trader, operator, auditor. For the next page, set after to next. The last page has no next, and other pages can be short
-        or empty.
+      description: For the next page, set after to next. The last page has no next, and other pages can be short or empty.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Members can omit it}
@@ -1794,9 +1814,10 @@ paths:
       tags: [Firms]
       summary: Allocate trades of a block account, or give them up
       description: >-
-        Roles: trader. It needs the firm role admin, trader or back-office. Each receiver gets the average price and its share of the
-        fees. To repeat a request safely, send the same references.
+        It needs the firm role admin, trader or back-office. Each receiver gets the average price and its share of the fees. To repeat a
+        request safely, send the same references.
       x-roles: [trader]
+      x-scope: trade
       requestBody:
         required: true
         content:
@@ -1815,9 +1836,9 @@ paths:
       tags: [Firms]
       summary: Book, refuse or cancel a give-up
       description: >-
-        Roles: trader. It needs the firm role admin, trader or back-office. The receiving firm books or refuses, and the executing firm
-        cancels.
+        It needs the firm role admin, trader or back-office. The receiving firm books or refuses, and the executing firm cancels.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the allocation}
       requestBody:
@@ -1837,8 +1858,7 @@ paths:
       operationId: globalBook
       tags: [Routing]
       summary: Get the global book
-      description: >-
-        Roles: trader, operator, auditor. Joins the books of Bourse and of the venues in routing.markets. It can be crossed.
+      description: Joins the books of Bourse and of the venues in routing.markets. It can be crossed.
       x-roles: [trader, operator, auditor]
       parameters:
         - $ref: '#/components/parameters/Symbol'
@@ -1855,9 +1875,9 @@ paths:
       operationId: placeParentOrder
       tags: [Routing]
       summary: Route an order or start an algorithm
-      description: >-
-        Roles: trader. The gateway sends child orders to the cheapest venues. A paper order is simulated and changes no balance.
+      description: The gateway sends child orders to the cheapest venues. A paper order is simulated and changes no balance.
       x-roles: [trader]
+      x-scope: trade
       requestBody:
         required: true
         content:
@@ -1879,8 +1899,6 @@ paths:
       operationId: parentOrders
       tags: [Routing]
       summary: List parent orders
-      description: >-
-        Roles: trader, operator, auditor.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
@@ -1898,9 +1916,8 @@ paths:
       operationId: cancelParentOrders
       tags: [Routing]
       summary: Cancel all parent orders of an account or a firm
-      description: >-
-        Roles: trader.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
       responses:
@@ -1915,8 +1932,6 @@ paths:
       operationId: parentOrder
       tags: [Routing]
       summary: Get a parent order
-      description: >-
-        Roles: trader, operator, auditor.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
@@ -1931,9 +1946,9 @@ paths:
       operationId: changeParentOrder
       tags: [Routing]
       summary: Change, pause or resume a parent order
-      description: >-
-        Roles: trader. An absent field stays unchanged. The open quantity is planned again for the remaining time.
+      description: An absent field stays unchanged. The open quantity is planned again for the remaining time.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
       requestBody:
@@ -1952,9 +1967,9 @@ paths:
       operationId: cancelParentOrder
       tags: [Routing]
       summary: Cancel a parent order
-      description: >-
-        Roles: trader. While working is true, the last slice can still be executed. An order that has ended stays as it is.
+      description: While working is true, the last slice can still be executed. An order that has ended stays as it is.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
       responses:
@@ -1969,8 +1984,7 @@ paths:
       operationId: routingDecisions
       tags: [Routing]
       summary: List and verify the routing decisions of an order
-      description: >-
-        Roles: trader, operator, auditor. The gateway checks the seal of each record and calculates its decision again.
+      description: The gateway checks the seal of each record and calculates its decision again.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
@@ -1988,7 +2002,7 @@ paths:
       operationId: positions
       tags: [Accounts]
       summary: List the positions of an account with their profit, and its equity
-      description: 'Roles: trader, operator, auditor. Traders see only their own accounts. Cost and profit come from the same lots as the tax report.'
+      description: Traders see only their own accounts. Cost and profit come from the same lots as the tax report.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
@@ -2004,8 +2018,9 @@ paths:
       operationId: deposit
       tags: [Transfers]
       summary: Add money or shares that have arrived to an account
-      description: 'Roles: operator. To repeat a request safely, send the same reference. The deposit is then made only once.'
+      description: To repeat a request safely, send the same reference. The deposit is then made only once.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: booking, can: credit money or shares that have not arrived}
       requestBody:
         required: true
@@ -2029,8 +2044,11 @@ paths:
       operationId: requestDeposit
       tags: [Transfers]
       summary: Request a deposit to your account
-      description: 'Roles: trader. The account must be verified. The amount is added when the bank has collected it. The request expires unless the bank claims it within 7 days.'
+      description: >-
+        The account must be verified. The amount is added when the bank has collected it. The request expires unless the bank claims it
+        within 7 days.
       x-roles: [trader]
+      x-scope: trade
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
@@ -2056,9 +2074,10 @@ paths:
       tags: [Transfers]
       summary: Request a withdrawal from your account
       description: >-
-        Roles: trader. The account must be verified. API keys need the scope withdraw. The amount is held until the transfer has a final status.
-        To repeat a request safely, send the same reference. The withdrawal is then made only once.
+        The account must be verified. API keys need the scope withdraw. The amount is held until the transfer has a final status. To repeat
+        a request safely, send the same reference. The withdrawal is then made only once.
       x-roles: [trader]
+      x-scope: withdraw
       x-second-factor: true
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
@@ -2084,8 +2103,11 @@ paths:
       operationId: withdrawFees
       tags: [Transfers]
       summary: Request a withdrawal from the account of the exchange
-      description: 'Roles: operator. The exchange receives all fees in account 0, and lends from it. What is lent cannot leave. An operator must approve the transfer, whatever its amount.'
+      description: >-
+        The exchange receives all fees in account 0, and lends from it. What is lent cannot leave. An operator must approve the transfer,
+        whatever its amount.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: booking, can: pay the fees out}
       x-second-factor: true
       requestBody:
@@ -2111,8 +2133,8 @@ paths:
       tags: [Transfers]
       summary: List deposits and withdrawals, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. For the next page, set after to next. The last page has no next,
-        and other pages can be short or empty. The gateway stores all open transfers and the newest others.
+        Traders see only their own accounts. For the next page, set after to next. The last page has no next, and other pages can be short
+        or empty. The gateway stores all open transfers and the newest others.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Only transfers of this account. Account 0 belongs to the exchange}
@@ -2135,9 +2157,10 @@ paths:
       tags: [Transfers]
       summary: Approve or refuse a transfer
       description: >-
-        Roles: operator. A requested transfer can become approved or refused. An approved one can be refused until it is sent.
-        Without a bank, set sent before you pay by hand, and then paid. Only the bank can report that a payment has failed.
+        A requested transfer can become approved or refused. An approved one can be refused until it is sent. Without a bank, set sent
+        before you pay by hand, and then paid. Only the bank can report that a payment has failed.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: booking
         can: release a withdrawal or mark a transfer as paid that was not
@@ -2161,9 +2184,9 @@ paths:
       operationId: cancelTransfer
       tags: [Transfers]
       summary: Cancel a deposit or a withdrawal
-      description: >-
-        Roles: trader. This works until the bank has claimed the payment. API keys need the scope withdraw.
+      description: This works until the bank has claimed the payment. API keys need the scope withdraw.
       x-roles: [trader]
+      x-scope: withdraw
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
       responses:
@@ -2178,8 +2201,7 @@ paths:
       operationId: destinations
       tags: [Transfers]
       summary: List the destinations of withdrawals
-      description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts.
+      description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Default: your only account, or for operators that of the exchange'}
@@ -2195,9 +2217,10 @@ paths:
       tags: [Transfers]
       summary: Add a destination for withdrawals
       description: >-
-        Roles: trader, operator. The account must be verified, and the destination must belong to its owner, because the bank pays to the legal name. API keys
-        cannot make this call. Operators add destinations only for the fees in account 0.
+        The account must be verified, and the destination must belong to its owner, because the bank pays to the legal name. Operators add
+        destinations only for the fees in account 0.
       x-roles: [trader, operator]
+      x-scope: credentials
       x-worst-case: {harm: loss, can: send the fees to an accomplice}
       x-second-factor: true
       parameters:
@@ -2224,9 +2247,9 @@ paths:
       operationId: removeDestination
       tags: [Transfers]
       summary: Remove a destination
-      description: >-
-        Roles: trader, operator. Withdrawals that were requested before keep it.
+      description: Withdrawals that were requested before keep it.
       x-roles: [trader, operator]
+      x-scope: credentials
       x-worst-case: {harm: outage, can: delay a withdrawal of fees}
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the destination}
@@ -2244,9 +2267,10 @@ paths:
       tags: [Accounts]
       summary: Let an account borrow money and shares
       description: >-
-        Roles: operator. The account becomes a margin account, which is valued in the asset. A lower limit cancels the newest orders that borrow beyond it, and
-        leaves the positions. In a real market, a higher limit or another asset needs a second operator.
+        The account becomes a margin account, which is valued in the asset. A lower limit cancels the newest orders that borrow beyond it,
+        and leaves the positions. In a real market, a higher limit or another asset needs a second operator.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: give an accomplice credit
@@ -2273,9 +2297,10 @@ paths:
       tags: [Accounts]
       summary: Close a position of an account that has borrowed
       description: >-
-        Roles: operator. The exchange places an order for the account, which closes as much of the position as can trade at once within the limit. The
-        exits of the position give way, and the account's other orders for the asset are cancelled.
+        The exchange places an order for the account, which closes as much of the position as can trade at once within the limit. The exits
+        of the position give way, and the account's other orders for the asset are cancelled.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: loss, can: close a customer's position at the price of an accomplice}
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the account}
@@ -2296,8 +2321,7 @@ paths:
       operationId: loans
       tags: [Accounts]
       summary: List the accounts that have borrowed, and what the exchange lends
-      description: >-
-        Roles: operator, auditor. The accounts have borrowed or lack margin, and the worst come first. The exchange lends what its own account 0 has.
+      description: The accounts have borrowed or lack margin, and the worst come first. The exchange lends what its own account 0 has.
       x-roles: [operator, auditor]
       parameters:
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of accounts}
@@ -2314,9 +2338,10 @@ paths:
       tags: [Transfers]
       summary: Freeze or release the withdrawals of an account or a firm
       description: >-
-        Roles: trader, operator. Owners can freeze their withdrawals, and only operators release them. New withdrawals are refused, and those that were not
-        sent yet wait. Trading goes on.
+        Owners can freeze their withdrawals, and only operators release them. New withdrawals are refused, and those that were not sent yet
+        wait. Trading goes on.
       x-roles: [trader, operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let stolen money leave
@@ -2343,8 +2368,9 @@ paths:
       tags: [Transfers]
       summary: Freeze or release the withdrawals of all accounts
       description: >-
-        Roles: operator. New withdrawals are refused, and those that were not sent yet wait. Trading goes on. Accounts with a freeze of their own keep it.
+        New withdrawals are refused, and those that were not sent yet wait. Trading goes on. Accounts with a freeze of their own keep it.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let stolen money leave
@@ -2369,9 +2395,10 @@ paths:
       tags: [Services]
       summary: Claim a payment or report its result
       description: >-
-        Roles: bank. Set sent before you move any money, and pay only if that succeeds. Then set paid or failed. A payment that you will not make can fail
-        without a claim.
+        Set sent before you move any money, and pay only if that succeeds. Then set paid or failed. A payment that you will not make can
+        fail without a claim.
       x-roles: [bank]
+      x-scope: operate
       security: [{service: []}]
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
@@ -2392,9 +2419,9 @@ paths:
       operationId: answerCheck
       tags: [Services]
       summary: Answer an identity check
-      description: >-
-        Roles: identity. A check that was answered or replaced is refused with check-not-pending.
+      description: A check that was answered or replaced is refused with check-not-pending.
       x-roles: [identity]
+      x-scope: operate
       security: [{service: []}]
       parameters:
         - {name: check, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Id of the check}
@@ -2415,8 +2442,7 @@ paths:
       operationId: checkDocument
       tags: [Services]
       summary: Get a file of an open identity check
-      description: >-
-        Roles: identity. The trader sends the files after the check has begun, so unknown-document can mean that a file is still on its way.
+      description: The trader sends the files after the check has begun, so unknown-document can mean that a file is still on its way.
       x-roles: [identity]
       security: [{service: []}]
       parameters:
@@ -2434,8 +2460,11 @@ paths:
       operationId: correctTransfer
       tags: [Transfers]
       summary: Correct a transfer that was paid
-      description: 'Roles: operator. The correction is a further transfer that refers to the corrected one. It changes the balance at once. All corrections together reverse at most the first transfer.'
+      description: >-
+        The correction is a further transfer that refers to the corrected one. It changes the balance at once. All corrections together
+        reverse at most the first transfer.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: booking, can: add to a balance or take from it}
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
@@ -2461,7 +2490,7 @@ paths:
       operationId: verifications
       tags: [Accounts]
       summary: List accounts that wait for verification
-      description: 'Roles: operator, auditor. The oldest request comes first.'
+      description: The oldest request comes first.
       x-roles: [operator, auditor]
       parameters:
         - $ref: '#/components/parameters/After'
@@ -2478,7 +2507,6 @@ paths:
       operationId: document
       tags: [Accounts]
       summary: Get the file of a document
-      description: 'Roles: operator, auditor.'
       x-roles: [operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
@@ -2495,8 +2523,7 @@ paths:
       operationId: verification
       tags: [Accounts]
       summary: Get the documents of an account and the state of its verification
-      description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts.
+      description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
@@ -2512,9 +2539,10 @@ paths:
       tags: [Accounts]
       summary: Verify, reject or suspend an account
       description: >-
-        Roles: operator. Only verified accounts can trade and withdraw. A rejected or suspended account keeps its open orders until you engage
-        its kill switch.
+        Only verified accounts can trade and withdraw. A rejected or suspended account keeps its open orders until you engage its kill
+        switch.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: end a suspension or change the name to which withdrawals are paid
@@ -2541,7 +2569,7 @@ paths:
       operationId: assets
       tags: [Instruments]
       summary: List all assets
-      description: No login needed. An asset is a currency or a security that accounts can hold.
+      description: An asset is a currency or a security that accounts can hold.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -2555,8 +2583,8 @@ paths:
       operationId: addAsset
       tags: [Instruments]
       summary: Add an asset
-      description: 'Roles: operator.'
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: none, can: use up a symbol}
       requestBody:
         required: true
@@ -2575,8 +2603,6 @@ paths:
       operationId: approvalLimit
       tags: [Instruments]
       summary: Get the daily sum up to which transfers need no approval
-      description: >-
-        Roles: operator, auditor.
       x-roles: [operator, auditor]
       parameters:
         - {name: asset, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the asset}
@@ -2591,8 +2617,11 @@ paths:
       operationId: setApprovalLimit
       tags: [Instruments]
       summary: Set the daily sum up to which transfers need no approval
-      description: 'Roles: operator. Up to this sum, the withdrawals of an account or a firm on one day in UTC are approved at once, and so are its deposits. The limit of a new asset is 0.'
+      description: >-
+        Up to this sum, the withdrawals of an account or a firm on one day in UTC are approved at once, and so are its deposits. The limit
+        of a new asset is 0.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let one operator book any amount
@@ -2618,7 +2647,6 @@ paths:
       operationId: instruments
       tags: [Instruments]
       summary: List all instruments
-      description: No login needed.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -2633,9 +2661,10 @@ paths:
       tags: [Instruments]
       summary: Add an instrument
       description: >-
-        Roles: operator. The instrument starts in the phase closed and without limits. Its collar is 1,000 basis points, and its price band
-        2,000. Without referencePrice, the first trade sets the centre of the price band.
+        The instrument starts in the phase closed and without limits. Its collar is 1,000 basis points, and its price band 2,000. Without
+        referencePrice, the first trade sets the centre of the price band.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: loss, can: give shares a second book with any price and fees}
       requestBody:
         required: true
@@ -2654,7 +2683,7 @@ paths:
       operationId: configuration
       tags: [Operations]
       summary: Get the configuration of all processes
-      description: 'Roles: operator, auditor. Settings without a value here have their defaults.'
+      description: Settings without a value here have their defaults.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2668,9 +2697,10 @@ paths:
       tags: [Operations]
       summary: Change the configuration while the processes run
       description: >-
-        Roles: operator. All values change together. If one of them is not valid, nothing changes and the error has every fault. With a version,
-        nothing changes if the configuration has another one.
+        All values change together. If one of them is not valid, nothing changes and the error has every fault. With a version, nothing
+        changes if the configuration has another one.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: steer routed orders or make the exchange accept a wrong clock
@@ -2692,9 +2722,9 @@ paths:
       operationId: deployScan
       tags: [Operations]
       summary: Deploy a scan as an engine
-      description: >-
-        Roles: operator. The engine has the classes MATCH and NO_MATCH. A scan with age, order by or class() is rejected. Retrying is safe.
+      description: The engine has the classes MATCH and NO_MATCH. A scan with age, order by or class() is rejected. Retrying is safe.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: outage, can: replace an engine}
       requestBody:
         required: true
@@ -2713,7 +2743,7 @@ paths:
       operationId: configurationHistory
       tags: [Operations]
       summary: Get the changes of the configuration
-      description: 'Roles: operator, auditor. Has the newest changes, oldest first.'
+      description: Has the newest changes, oldest first.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only changes after this version}
@@ -2730,8 +2760,7 @@ paths:
       operationId: overview
       tags: [Operations]
       summary: Count the members, and what waits for an operator
-      description: >-
-        Roles: operator, auditor. The answer names nobody, so the audit log leaves this call out.
+      description: The answer names nobody, so the audit log leaves this call out.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2745,8 +2774,7 @@ paths:
       operationId: restrictedAccounts
       tags: [Accounts]
       summary: List the accounts and firms that are stopped in some way
-      description: >-
-        Roles: operator, auditor. Their kill switch is engaged, their withdrawals are frozen, or they lack margin.
+      description: Their kill switch is engaged, their withdrawals are frozen, or they lack margin.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only accounts with a higher number}
@@ -2763,8 +2791,7 @@ paths:
       operationId: fixSessions
       tags: [Operations]
       summary: List the FIX sessions that are logged on
-      description: >-
-        Roles: operator, auditor. The gateway asks all processes through Redis. While Redis is down, it lists only those of its own process.
+      description: The gateway asks all processes through Redis. While Redis is down, it lists only those of its own process.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only sessions with a higher id}
@@ -2781,9 +2808,9 @@ paths:
       operationId: logOutFixSession
       tags: [Operations]
       summary: Log a FIX session out
-      description: >-
-        Roles: operator. The client gets a Logout, and cancel on disconnect applies. It can log on again unless you revoke its key.
+      description: The client gets a Logout, and cancel on disconnect applies. It can log on again unless you revoke its key.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: outage, can: disconnect a trader}
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the session}
@@ -2799,8 +2826,7 @@ paths:
       operationId: system
       tags: [Operations]
       summary: Get the map of the running system
-      description: >-
-        Roles: operator, auditor. The gateway asks all processes through Redis. Without Redis, it knows only its own process.
+      description: The gateway asks all processes through Redis. Without Redis, it knows only its own process.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2814,8 +2840,7 @@ paths:
       operationId: queues
       tags: [Operations]
       summary: Get the queues, losses, drops and conflation
-      description: >-
-        Roles: operator, auditor. Counts begin with the start of each process.
+      description: Counts begin with the start of each process.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2829,8 +2854,7 @@ paths:
       operationId: latency
       tags: [Operations]
       summary: Get the latency of each hop of an order and of a tick
-      description: >-
-        Roles: trader, operator, auditor. The quantiles cover all messages in all processes, and are accurate to 1 %.
+      description: The quantiles cover all messages in all processes, and are accurate to 1 %.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: seconds, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 60, default: 10}, description: 'The last 1, 10 or 60 seconds'}
@@ -2846,8 +2870,7 @@ paths:
       operationId: bursts
       tags: [Operations]
       summary: Get the traffic of a hop in windows of 5 ms
-      description: >-
-        Roles: operator, auditor. It counts ticks, states, commands or outputs in all processes.
+      description: It counts ticks, states, commands or outputs in all processes.
       x-roles: [operator, auditor]
       parameters:
         - {name: hop, in: query, schema: {type: string, minLength: 1, maxLength: 64, default: match}, description: A hop of /v1/system/latency}
@@ -2864,8 +2887,7 @@ paths:
       operationId: breaches
       tags: [Operations]
       summary: List the breaches of latency thresholds, newest first
-      description: >-
-        Roles: operator, auditor. Each process keeps its newest 32. Their traffic is empty in this list.
+      description: Each process keeps its newest 32. Their traffic is empty in this list.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2879,8 +2901,7 @@ paths:
       operationId: breach
       tags: [Operations]
       summary: Get the traffic around a breach
-      description: >-
-        Roles: operator, auditor. It has up to 1,000 messages of the process on each side of the late one.
+      description: It has up to 1,000 messages of the process on each side of the late one.
       x-roles: [operator, auditor]
       parameters:
         - {name: process, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 253}, description: Name of the process}
@@ -2897,8 +2918,7 @@ paths:
       operationId: kills
       tags: [Operations]
       summary: List the last kills and what they lost, newest first
-      description: >-
-        Roles: operator, auditor. An outcome changes while its state is recovering.
+      description: An outcome changes while its state is recovering.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2912,9 +2932,9 @@ paths:
       tags: [Operations]
       summary: Kill a process to test the failover
       description: >-
-        Roles: operator. The process must have been started with node.killable. All processes must be ready, and the last kill must have its
-        outcome.
+        The process must have been started with node.killable. All processes must be ready, and the last kill must have its outcome.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: outage, can: cause a failover}
       requestBody:
         required: true
@@ -2933,7 +2953,6 @@ paths:
       operationId: calendar
       tags: [Market]
       summary: Get the trading calendar
-      description: No login needed.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -2948,7 +2967,6 @@ paths:
       operationId: corporateActions
       tags: [Instruments]
       summary: List splits, dividends and changes of symbols, newest first
-      description: No login needed.
       x-roles: [public, trader, operator, auditor]
       security: []
       parameters:
@@ -2969,9 +2987,10 @@ paths:
       tags: [Instruments]
       summary: Schedule a split, a dividend or a change of symbol
       description: >-
-        Roles: operator. The action takes effect before the first phase of its ex-date, and cannot be undone then. It converts balances, prices
-        and open orders. A real market needs a second operator. The same action for the same date is refused, so a request can be repeated.
+        The action takes effect before the first phase of its ex-date, and cannot be undone then. It converts balances, prices and open
+        orders. A real market needs a second operator. The same action for the same date is refused, so a request can be repeated.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: loss, can: create shares or pay a dividend that no issuer has sent}
       requestBody:
         required: true
@@ -2990,8 +3009,9 @@ paths:
       operationId: cancelCorporateAction
       tags: [Instruments]
       summary: Cancel a corporate action before it takes effect
-      description: 'Roles: operator. A real market needs a second operator.'
+      description: A real market needs a second operator.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: loss, can: withhold a dividend or a split}
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the action}
@@ -3008,9 +3028,10 @@ paths:
       tags: [Market]
       summary: Change a trading day
       description: >-
-        Roles: operator. The actions open and close take effect now. With extend, the market closes later by the given minutes. With holiday,
-        it stays closed on the given date.
+        The actions open and close take effect now. With extend, the market closes later by the given minutes. With holiday, it stays closed
+        on the given date.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: loss, can: open or close the market when only an accomplice expects it}
       requestBody:
         required: true
@@ -3030,10 +3051,11 @@ paths:
       tags: [Instruments]
       summary: Change the phase of an instrument
       description: >-
-        Roles: operator. In the phase continuous, orders trade on arrival. In pre-open and in auctions, orders are collected. In halted and
-        closed, new orders are rejected. If the change ends an auction, the collected orders trade first. A change from halted to continuous
-        begins with a reopening auction.
+        In the phase continuous, orders trade on arrival. In pre-open and in auctions, orders are collected. In halted and closed, new
+        orders are rejected. If the change ends an auction, the collected orders trade first. A change from halted to continuous begins with
+        a reopening auction.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: start or end trading when only an accomplice expects it
@@ -3060,9 +3082,9 @@ paths:
       tags: [Instruments]
       summary: Delist an instrument permanently
       description: >-
-        Roles: operator. All open orders in the instrument are cancelled. Its history and the balances of accounts stay. The symbol cannot be
-        used again.
+        All open orders in the instrument are cancelled. Its history and the balances of accounts stay. The symbol cannot be used again.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: loss, can: leave the holders of a stock without a market for good}
       parameters:
         - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
@@ -3078,8 +3100,9 @@ paths:
       operationId: cancelInstrument
       tags: [Instruments]
       summary: Cancel all open orders in an instrument
-      description: 'Roles: operator. The call cancels the orders of all accounts.'
+      description: The call cancels the orders of all accounts.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case: {harm: outage, can: empty a book}
       parameters:
         - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
@@ -3097,9 +3120,10 @@ paths:
       tags: [Instruments]
       summary: Make the core hash an order book
       description: >-
-        No login needed. The hash goes to all subscribers of the book in the WebSocket of market data. Calls within one second share
-        a hash. A verified user can have 10 hashes a second made, and the other callers of an address one.
+        The hash goes to all subscribers of the book in the WebSocket of market data. Calls within one second share a hash. A verified user
+        can have 10 hashes a second made, and the other callers of an address one.
       x-roles: [public, trader, operator, auditor]
+      x-scope: read
       x-worst-case: {harm: none, can: make the core hash a book}
       security: []
       parameters:
@@ -3116,7 +3140,6 @@ paths:
       operationId: rules
       tags: [Instruments]
       summary: Get the limits, bounds, fees, margin terms and price band of an instrument
-      description: No login needed.
       x-roles: [public, trader, operator, auditor]
       security: []
       parameters:
@@ -3134,9 +3157,9 @@ paths:
       tags: [Instruments]
       summary: Set limits of an instrument
       description: >-
-        Roles: operator. The limits apply to each account from the next order on. An absent limit stays unchanged, null removes it, and 0
-        allows nothing.
+        The limits apply to each account from the next order on. An absent limit stays unchanged, null removes it, and 0 allows nothing.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let one order move the price at will
@@ -3163,9 +3186,10 @@ paths:
       tags: [Instruments]
       summary: Set the bounds of an instrument
       description: >-
-        Roles: operator. The bounds limit the work that one command can cause. They apply from the next command on, and open orders
-        stay. An absent bound stays unchanged.
+        The bounds limit the work that one command can cause. They apply from the next command on, and open orders stay. An absent bound
+        stays unchanged.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let one trader slow the exchange or shut small orders out
@@ -3190,9 +3214,10 @@ paths:
       tags: [Instruments]
       summary: Set the tick size or the tick table of an instrument
       description: >-
-        Roles: operator. The change applies at once. Open orders with a price that is no longer allowed are cancelled with the reason
-        tick-size, and all others keep their priority. Past trades and orders keep their prices.
+        The change applies at once. Open orders with a price that is no longer allowed are cancelled with the reason tick-size, and all
+        others keep their priority. Past trades and orders keep their prices.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: cancel the orders of others and force prices far apart
@@ -3216,8 +3241,9 @@ paths:
       operationId: setFees
       tags: [Instruments]
       summary: Set the fees of an instrument
-      description: 'Roles: operator. The fees and their asset apply to new orders. An absent field stays unchanged.'
+      description: The fees and their asset apply to new orders. An absent field stays unchanged.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: charge traders a trade's value or pay rebates to an accomplice
@@ -3241,8 +3267,9 @@ paths:
       operationId: setMarginTerms
       tags: [Instruments]
       summary: Set the margin that positions in an instrument need
-      description: 'Roles: operator. The terms apply at once, also to existing positions. An absent term stays unchanged.'
+      description: The terms apply at once, also to existing positions. An absent term stays unchanged.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let an accomplice borrow without security or have other accounts liquidated
@@ -3266,8 +3293,9 @@ paths:
       operationId: setMatchingPolicy
       tags: [Instruments]
       summary: Set the matching policy of an instrument
-      description: 'Roles: operator. The policy applies to all further trades, also to those of open orders.'
+      description: The policy applies to all further trades, also to those of open orders.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: put an accomplice ahead of older orders
@@ -3292,9 +3320,10 @@ paths:
       tags: [Instruments]
       summary: Set the price band and the collar of an instrument
       description: >-
-        Roles: operator. A trade outside the price band does not happen: an auction of two minutes starts in its place. The collar limits how
-        far the price of an order may be from the market price. An absent value stays unchanged, and null removes the band or the collar.
+        A trade outside the price band does not happen: an auction of two minutes starts in its place. The collar limits how far the price
+        of an order may be from the market price. An absent value stays unchanged, and null removes the band or the collar.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let an accomplice trade with market and stop orders at any price
@@ -3318,7 +3347,6 @@ paths:
       operationId: market
       tags: [Market]
       summary: Get whether the whole market is halted
-      description: No login needed.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -3333,9 +3361,10 @@ paths:
       tags: [Market]
       summary: Halt or resume the whole market
       description: >-
-        Roles: operator. When the market resumes, each instrument returns to its earlier phase, or to the phase that is planned for this time.
-        A reopening auction comes before continuous trading. The call also ends a halt of the circuit breaker, or takes it over.
+        When the market resumes, each instrument returns to its earlier phase, or to the phase that is planned for this time. A reopening
+        auction comes before continuous trading. The call also ends a halt of the circuit breaker, or takes it over.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: resume trading and payments while the harm goes on
@@ -3359,9 +3388,9 @@ paths:
       operationId: setDurations
       tags: [Instruments]
       summary: Set the durations of the auctions of an instrument
-      description: >-
-        Roles: operator. The durations apply to auctions that begin from now on. An absent duration stays unchanged.
+      description: The durations apply to auctions that begin from now on. An absent duration stays unchanged.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: end auctions before others can react
@@ -3385,9 +3414,9 @@ paths:
       operationId: setIndexWeight
       tags: [Market]
       summary: Set the weight of an instrument in the index of the circuit breaker
-      description: >-
-        Roles: operator. The index is the weighted mean of the changes of its members since their previous close.
+      description: The index is the weighted mean of the changes of its members since their previous close.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: let an accomplice trigger the circuit breaker or turn it off
@@ -3411,8 +3440,7 @@ paths:
       operationId: circuitBreaker
       tags: [Market]
       summary: Get the circuit breaker and its index
-      description: >-
-        No login needed. An index without members halts nothing.
+      description: An index without members halts nothing.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -3426,9 +3454,9 @@ paths:
       operationId: setCircuitBreaker
       tags: [Market]
       summary: Set the levels and times of the circuit breaker
-      description: >-
-        Roles: operator. The three levels must rise. An absent setting stays unchanged.
+      description: The three levels must rise. An absent setting stays unchanged.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: turn the circuit breaker off
@@ -3450,7 +3478,6 @@ paths:
       operationId: capacities
       tags: [Market]
       summary: Get the capacities of the exchange, and how much of them is used
-      description: 'Roles: operator, auditor.'
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -3464,9 +3491,10 @@ paths:
       tags: [Market]
       summary: Set the capacities of the exchange
       description: >-
-        Roles: operator. The exchange rejects orders, accounts and deposits beyond its capacities. A higher capacity needs more memory. An
-        absent capacity stays unchanged.
+        The exchange rejects orders, accounts and deposits beyond its capacities. A higher capacity needs more memory. An absent capacity
+        stays unchanged.
       x-roles: [operator]
+      x-scope: operate
       x-worst-case:
         harm: loss
         can: exhaust the memory of all nodes or let a repeated request count twice
@@ -4065,9 +4093,9 @@ paths:
       x-roles: [operator, auditor]
       summary: List the accounts with the highest risk
       description: >-
-        Roles: operator, auditor. The risk is the loss of an account in this case: all its open buy orders are filled, and then each
-        instrument falls by its price range of the last hour. The range is at least 1 %, rounded up to 0.01 %. Values use last prices. Before
-        the first trade, they use the reference price.
+        The risk is the loss of an account in this case: all its open buy orders are filled, and then each instrument falls by its price
+        range of the last hour. The range is at least 1 %, rounded up to 0.01 %. Values use last prices. Before the first trade, they use
+        the reference price.
       parameters:
         - name: asset
           in: query
@@ -4091,7 +4119,7 @@ paths:
       tags: [Reports]
       x-roles: [operator, auditor]
       summary: List the turnover of all instruments
-      description: 'Roles: operator, auditor. The instruments are grouped by quote asset, with the highest turnover first.'
+      description: The instruments are grouped by quote asset, with the highest turnover first.
       parameters:
         - name: period
           in: query
@@ -4117,8 +4145,8 @@ paths:
       x-worst-case: {harm: none, can: read the history}
       summary: Query the history with SQL
       description: >-
-        Roles: trader, operator, auditor. The query is one SELECT in the dialect of DuckDB. Its tables are ticks, quotes, splits, bars, signals, trades and books.
-        Each has the columns day and time, in UTC. Select few days, because a query has limits of time, memory and rows.
+        The query is one SELECT in the dialect of DuckDB. Its tables are ticks, quotes, splits, bars, signals, trades and books. Each has
+        the columns day and time, in UTC. Select few days, because a query has limits of time, memory and rows.
       requestBody:
         required: true
         content:
@@ -4139,8 +4167,8 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List all executions, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. The report goes back for years. For the next page, set after to
-        next. The last page has no next.
+        Traders see only their own accounts. The report goes back for years. For the next page, set after to next. The last page has no
+        next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
@@ -4166,8 +4194,8 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List all orders, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. The report goes back for years. For the next page, set after to
-        next. The last page has no next.
+        Traders see only their own accounts. The report goes back for years. For the next page, set after to next. The last page has no
+        next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
@@ -4193,10 +4221,10 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List the realised gains of an account
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own account, other roles must name one. A sale takes the oldest lots first
-        (FIFO). The cost has the fee of the purchase, and the proceeds are without the fee of the sale. Deposited shares have the cost that their
-        deposit names. A short sale has its gain when it is covered. Dividends and the money for fractions have rows too.
-        All instruments of an asset share its lots, and a row has the symbol of the trade that closed its lot.
+        Traders see only their own account, other roles must name one. A sale takes the oldest lots first (FIFO). The cost has the fee of
+        the purchase, and the proceeds are without the fee of the sale. Deposited shares have the cost that their deposit names. A short
+        sale has its gain when it is covered. Dividends and the money for fractions have rows too. All instruments of an asset share its
+        lots, and a row has the symbol of the trade that closed its lot.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
@@ -4220,8 +4248,8 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: Get the round trips and the equity curve of an account
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own account, other roles must name one. A round trip is a position from its first
-        share until it is flat. Profits are after fees and with dividends. Deposits and withdrawals change the equity, but never the profit.
+        Traders see only their own account, other roles must name one. A round trip is a position from its first share until it is flat.
+        Profits are after fees and with dividends. Deposits and withdrawals change the equity, but never the profit.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportStart'}
@@ -4245,8 +4273,8 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List what each account gets and pays for the trades of a day
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. The amounts are net, with fees. They are settled on the next
-        trading day (T+1). Account 0 belongs to the exchange and gets the fees.
+        Traders see only their own accounts. The amounts are net, with fees. They are settled on the next trading day (T+1). Account 0
+        belongs to the exchange and gets the fees.
       parameters:
         - {name: date, in: query, required: true, schema: {type: string, pattern: '^\d{4}-\d{2}-\d{2}$'}, description: 'Trading date, such as 2026-03-02'}
         - {$ref: '#/components/parameters/ReportAccount'}
@@ -4267,9 +4295,7 @@ paths:
       tags: [Reports]
       x-roles: [trader, operator, auditor]
       summary: List what the customers of firms have bought and sold
-      description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. A row without an account has the sums of the
-        listed accounts of its firm.
+      description: Traders see only their own accounts. A row without an account has the sums of the listed accounts of its firm.
       parameters:
         - {$ref: '#/components/parameters/ReportSymbol'}
         - {$ref: '#/components/parameters/ReportStart'}
@@ -4293,8 +4319,8 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: Compare the prices of orders with the market at their arrival
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. The touch is the best price of the other side when the order
-        arrived. Orders without a trade or without a touch are not listed. For the next page, set after to next.
+        Traders see only their own accounts. The touch is the best price of the other side when the order arrived. Orders without a trade or
+        without a touch are not listed. For the next page, set after to next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
@@ -4319,7 +4345,7 @@ paths:
       tags: [Reports]
       x-roles: [operator, auditor]
       summary: List trading that an auditor should look at
-      description: 'Roles: operator, auditor. Without a time, the report has the last 24 hours of the exchange. docs/guides/reports.md explains the checks.'
+      description: Without a time, the report has the last 24 hours of the exchange. docs/guides/reports.md explains the checks.
       parameters:
         - name: check
           in: query
@@ -4346,8 +4372,8 @@ paths:
       x-roles: [operator, auditor]
       summary: Compare the balances of the exchange with the reports
       description: >-
-        Roles: operator, auditor. The balances are those of the exchange's newest snapshot, the sum of the ledger and the balances in the
-        reports, all after the same change. No rows mean that all are equal. The reports are complete if `missing` is 0.
+        The balances are those of the exchange's newest snapshot, the sum of the ledger and the balances in the reports, all after the same
+        change. No rows mean that all are equal. The reports are complete if `missing` is 0.
       parameters:
         - {name: all, in: query, schema: {type: boolean, default: false}, description: 'Whether to list equal balances, too'}
         - {$ref: '#/components/parameters/ReportFormat'}

@@ -2,7 +2,7 @@ package dev.bourse.dialect;
 
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.CallPriority;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
@@ -15,10 +15,12 @@ import dev.bourse.gateway.model.EventCursor;
 import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -93,20 +95,24 @@ public final class AccountTrader {
 
     /** The account as it is now. Fails if the caller may not read it. */
     public Account account() {
-        Call.EVENTS.check(principal);
-        return accounts.readSingle(principal, Fields.ABSENT);
+        principal.authorize(Call.EVENTS);
+        return accounts.readSingle(principal, new Parameters(Fields.ABSENT));
     }
 
     /** The account as it is now. Fails if the caller lacks the right to an operation. */
     public Account accountFor(Operation operation) {
-        operation.call.check(principal);
+        principal.authorize(operation.call);
         return accounts.account(
-                operation.call.cancels() ? accounts.cancelling(principal, 0) : accounts.trading(principal, 0));
+                CallPriority.cancels(operation.call)
+                        ? accounts.cancelling(principal, 0)
+                        : accounts.trading(principal, 0));
     }
 
     /** Whether the account is active, and the caller may place its orders. */
     public boolean mayPlace(Account account) {
-        return isActive(account) && Call.PLACE_ORDER.admits(principal) && accounts.mayTrade(principal, account.id());
+        return isActive(account)
+                && principal.isAuthorized(Call.PLACE_ORDER)
+                && accounts.mayTrade(principal, account.id());
     }
 
     /** Whether the account is verified, and neither killed nor closed. */
@@ -234,7 +240,13 @@ public final class AccountTrader {
 
     private Future<JsonObject> call(Operation operation, Map<String, String> parameters, Fields body, SpotTerms terms) {
         Request request = new Request(
-                principal, caller.address, new Fields(new HashMap<>(parameters)), body, 0, "", Optional.of(terms));
+                principal,
+                caller.address,
+                new Parameters(new Fields(new HashMap<>(parameters))),
+                body,
+                0,
+                "",
+                Optional.of(terms));
         return caller.venue
                 .api
                 .calls()

@@ -1,7 +1,6 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
 import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
@@ -9,7 +8,6 @@ import dev.bourse.gateway.backoffice.routing.RoutingOptions;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.gateway.json.EventDocuments;
 import dev.bourse.gateway.model.EventCursor;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.platform.config.Settings;
@@ -21,6 +19,9 @@ import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.management.ProcessSurvey;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
@@ -206,7 +207,7 @@ public final class EmbeddedGateway {
         return services().call(() -> {
             Principal caller = server.authentication()
                     .principal(request.headers(), request.method().name(), request.uri(), new byte[0], from, nowMillis);
-            Call.EVENTS.check(caller);
+            caller.authorize(Call.EVENTS);
             return Future.succeededFuture(caller);
         });
     }
@@ -217,7 +218,8 @@ public final class EmbeddedGateway {
             if (!server.authentication().isValid(caller, nowMillis)) {
                 throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "The session or API key is no longer valid");
             }
-            EventCursor cursor = new EventCursor(services().accounts().read(caller, Fields.ABSENT), after, true);
+            EventCursor cursor =
+                    new EventCursor(services().accounts().read(caller, new Parameters(Fields.ABSENT)), after, true);
             JsonArray events = new JsonArray();
             while (cursor.hasNext()) {
                 events.add(EventDocuments.of(cursor.next()).json());

@@ -2,7 +2,6 @@ package dev.bourse.gateway;
 
 import dev.bourse.client.ApiCredentials;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.binary.BinaryServer;
 import dev.bourse.gateway.call.AccountAccess;
@@ -21,6 +20,7 @@ import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,6 +1,5 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.accounts.AccountsFeature;
 import dev.bourse.gateway.backoffice.alerts.AlertsFeature;
 import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
@@ -28,6 +27,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.List;

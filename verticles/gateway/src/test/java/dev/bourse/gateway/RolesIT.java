@@ -3,7 +3,6 @@ package dev.bourse.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.ContractCalls.Made;
 import io.vertx.core.json.JsonObject;
@@ -47,18 +46,6 @@ class RolesIT {
 
     static List<Made> calls() {
         return gateway.calls();
-    }
-
-    @Test
-    void theContractHasTheSameRolesAsTheTableOfCalls() {
-        Map<String, List<String>> contract = new TreeMap<>();
-        calls().forEach(made -> contract.put(made.operation(), made.roles()));
-        Map<String, List<String>> table = new TreeMap<>();
-        for (Call call : Call.values()) {
-            table.put(
-                    call.operation(), call.roles().stream().map(Role::wireName).toList());
-        }
-        assertThat(contract).isEqualTo(table).doesNotContainValue(List.of());
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import dev.bourse.history.query.QueryProcess;
 import dev.bourse.platform.access.AccessToken;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.SessionReader;
-import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.Operations;
@@ -17,15 +16,14 @@ import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.FairPool.Shares;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
-import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code /v1/history} by the OpenAPI contract, to every user with an access token. All tables have public market
@@ -62,8 +60,11 @@ final class HistoryServer {
         FairPool turns = new FairPool(
                 "queries", new Shares(processes.count(), processes.count() - 1, 1), UNFINISHED.forAnyAddress());
         return Contract.read(vertx, GROUP).map(contract -> {
-            Operations operations = new Operations(contract)
-                    .put("queryHistory", request -> query(admission.authenticate(request.authorization()), request));
+            Operations operations = new Operations(contract).put("queryHistory", request -> {
+                AccessToken caller = admission.authenticate(request.authorization());
+                contract.authorize("queryHistory", caller.role());
+                return query(caller, new Body.HistoryQuery(Fields.of(request.body())));
+            });
             BodyHandler bodies = BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES);
             Router router = Router.router(vertx);
             router.post("/v1/history/query").handler(context -> {
@@ -78,14 +79,13 @@ final class HistoryServer {
         });
     }
 
-    private Future<Reply> query(AccessToken caller, ApiRequest request) {
+    private Future<Reply> query(AccessToken caller, Body.HistoryQuery body) {
         QueryLimits max = options.query();
-        Map<String, @Nullable Object> body = Objects.requireNonNull(request.body());
-        long rows = body.get("limit") instanceof Number limit ? Math.min(limit.longValue(), max.rows()) : max.rows();
+        long rows = Math.min(body.limit().wholeOr(max.rows()), max.rows());
         return processes
                 .query(
                         new QueryProcess.User(caller.user(), caller.role() == Role.OPERATOR),
-                        String.valueOf(body.get("sql")),
+                        body.sql().string(),
                         new QueryLimits(max.time(), max.megabytes(), max.threads(), rows))
                 .map(Reply::ok)
                 .recover(failure ->

@@ -3,7 +3,6 @@ package dev.bourse.sandbox;
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.candle.Candle;
@@ -17,6 +16,7 @@ import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.sandbox.control.ControlCalls;
 import dev.bourse.sandbox.market.Lockstep;
 import dev.bourse.sandbox.market.SandboxClock;
@@ -108,10 +108,10 @@ final class ClockSocket {
             follower = new Lockstep.Follower(interest(request));
         }
         Lockstep.Interest interest = follower.interest();
-        long after = request.whole("after", 0, Long.MAX_VALUE);
+        long after = request.get("after").whole(0, Long.MAX_VALUE);
         return generation
                 .drivenMarket()
-                .nextTurn(follower, request.whole("wake", 0, Long.MAX_VALUE, Long.MAX_VALUE))
+                .nextTurn(follower, request.get("wake").wholeOr(Long.MAX_VALUE))
                 .compose(turn -> {
                     JsonObject response = JsonObject.of("time", turn.time(), "stepping", turn.stepping());
                     if (!turn.stepping()) {
@@ -127,11 +127,13 @@ final class ClockSocket {
 
     private Lockstep.Interest interest(Fields request) {
         Optional<Period> bars = request.has("bars")
-                ? Optional.of(Period.ofWireName(request.value("bars").toString())
-                        .orElseThrow(() -> request.invalid("bars", "1s, 1m, 5m, 1h, 1d, 1w or 1mo")))
+                ? Optional.of(Period.ofWireName(request.get("bars").string())
+                        .orElseThrow(() -> request.get("bars").invalid("1s, 1m, 5m, 1h, 1d, 1w or 1mo")))
                 : Optional.empty();
-        Set<String> symbols = request.has("symbols") ? Set.copyOf(request.texts("symbols", MAX_SYMBOLS)) : Set.of();
-        return new Lockstep.Interest(account, symbols, bars, request.flag("trades"));
+        Set<String> symbols =
+                request.has("symbols") ? Set.copyOf(request.get("symbols").texts(MAX_SYMBOLS)) : Set.of();
+        return new Lockstep.Interest(
+                account, symbols, bars, request.get("trades").flag());
     }
 
     /** Everything since the previous turn of a step. The client drops what it already has. */

@@ -9,23 +9,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import javax.lang.model.SourceVersion;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * Writes the class {@code Api}, which has a subclass of {@code ApiDocument} for each object among the schemas of the
- * contract. Its arguments are the contract and the file to write.
+ * Generates Java from the contract: {@code Api} for JSON documents, {@code Body} and {@code Parameters} for request
+ * fields, and {@code Call} for access rules. The arguments are the contract and the output directory.
  */
 public final class ApiGenerator {
     /** The schemas of numbers that are written as texts. */
     private static final Set<String> DECIMALS = Set.of("DecimalText", "AnalysisDecimal");
 
     private static final String HEAD = """
-        // Generated from openapi.yaml by ApiGenerator. Do not edit.
-        package dev.bourse.platform.api;
-
         import io.vertx.core.json.JsonArray;
         import io.vertx.core.json.JsonObject;
         import java.math.BigDecimal;
@@ -38,6 +37,41 @@ public final class ApiGenerator {
             private Api() {}
         """;
 
+    private static final String CALL = """
+        import dev.bourse.platform.access.Role;
+        import dev.bourse.platform.access.Scope;
+        import java.util.*;
+        import java.util.stream.Collectors;
+
+        /** The gateway's operations, each with the scope that an API key needs and the roles that may call it. */
+        public enum Call {
+            %s;
+
+            private static final Map<String, Call> BY_OPERATION =
+                    Arrays.stream(values()).collect(Collectors.toMap(Call::operation, call -> call));
+
+            private final String operation;
+            private final Scope scope;
+            private final EnumSet<Role> roles;
+
+            Call(String operation, Scope scope, Role first, Role... others) {
+                this.operation = operation;
+                this.scope = scope;
+                this.roles = EnumSet.of(first, others);
+            }
+
+            public static Optional<Call> of(String id) { return Optional.ofNullable(BY_OPERATION.get(id)); }
+            public String operation() { return operation; }
+            public Scope scope() { return scope; }
+            public boolean allows(Role role) { return roles.contains(role); }
+            public List<Role> roles() { return List.copyOf(roles); }
+        }
+        """;
+
+    private final Schema components;
+    private final List<String> calls = new ArrayList<>();
+    private final Map<String, Map<String, Integer>> bodies = new TreeMap<>();
+    private final Map<String, Integer> parameters = new TreeMap<>();
     private final Map<String, Schema> schemas;
     private final Map<String, List<Field>> documents = new LinkedHashMap<>();
 
@@ -60,6 +94,14 @@ public final class ApiGenerator {
                 case List<?> list -> list;
                 case Object single -> List.of(single);
             };
+        }
+
+        /** The values of a keyword that an operation must declare. */
+        List<?> required(String keyword) {
+            if (values(keyword).isEmpty()) {
+                throw new IllegalArgumentException(keywords.get("operationId") + " must declare " + keyword);
+            }
+            return values(keyword);
         }
 
         boolean has(String keyword) {
@@ -96,7 +138,7 @@ public final class ApiGenerator {
     /** @param nullable whether the JSON value may be {@code null}, which is not the same as a missing field */
     private record Field(String name, Type type, boolean required, boolean nullable) {
         String method() {
-            return SourceVersion.isKeyword(name) ? name + "_" : name;
+            return identifier(name);
         }
 
         boolean takesNull() {
@@ -108,19 +150,126 @@ public final class ApiGenerator {
         }
     }
 
-    private ApiGenerator(Map<String, Schema> schemas) {
-        this.schemas = schemas;
+    private ApiGenerator(Schema components) {
+        this.components = components;
+        schemas = components.children("schemas");
     }
 
-    /** Reads the contract, and writes the class. */
+    /** Reads the contract and writes the classes. Fails if an operation has no access rules. */
     public static void main(String[] arguments) throws IOException {
-        Map<?, ?> contract =
-                new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(Path.of(arguments[0])));
-        String source =
-                new ApiGenerator(new Schema(contract).child("components").children("schemas")).source();
-        Path target = Path.of(arguments[1]);
-        Files.createDirectories(target.getParent());
-        Files.writeString(target, source);
+        Schema contract = new Schema(
+                new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(Path.of(arguments[0]))));
+        ApiGenerator generator = new ApiGenerator(contract.child("components"));
+        contract.children("paths").values().forEach(generator::collectOperations);
+        Path root = Path.of(arguments[1]);
+        write(root, "request", "Call", CALL.formatted(String.join(",\n    ", generator.calls)));
+        write(root, "request", "Parameters", generator.parametersSource());
+        write(root, "request", "Body", generator.bodySource());
+        // Written last, because Maven skips the generator if this file is up to date.
+        write(root, "api", "Api", generator.source());
+    }
+
+    private static void write(Path root, String directory, String name, String source) throws IOException {
+        String head = "// Generated from openapi.yaml by ApiGenerator. Do not edit.\npackage dev.bourse.platform.";
+        Path file = Files.createDirectories(root.resolve(directory)).resolve(name + ".java");
+        Files.writeString(file, head + directory + ";\n\n" + source);
+    }
+
+    private void collectOperations(Schema path) {
+        for (Object method : path.keywords.keySet()) {
+            Schema operation = path.child((String) method);
+            if (!(operation.keywords.get("operationId") instanceof String id)) {
+                continue;
+            }
+            if (!path.has("x-group")) {
+                List<?> scope = method.equals("get") && !operation.has("x-scope")
+                        ? List.of("read")
+                        : operation.required("x-scope");
+                calls.add("%s(\"%s\", %s, %s)"
+                        .formatted(
+                                constant(id),
+                                id,
+                                constants("Scope.", scope),
+                                constants("Role.", operation.required("x-roles"))));
+            } else if (!operation.has("security")) {
+                operation.required("x-roles");
+            }
+            for (Object each : operation.values("parameters")) {
+                Schema parameter = resolve(new Schema((Map<?, ?>) each));
+                parameters.merge(
+                        (String) parameter.keywords.get("name"), maxSize(parameter.child("schema")), Math::max);
+            }
+            operation
+                    .child("requestBody")
+                    .children("content")
+                    .values()
+                    .forEach(content -> collectBody(capitalize(id), content.child("schema")));
+        }
+    }
+
+    private void collectBody(String place, Schema schema) {
+        String name = schema.keywords.get("$ref") instanceof String reference
+                ? reference.split("/", -1)[3]
+                : place;
+        if (resolve(schema).has("items")) {
+            collectBody(name + "Item", resolve(schema).child("items"));
+        }
+        resolve(schema).children("properties").forEach((field, property) -> {
+            bodies.computeIfAbsent(name, _ -> new TreeMap<>()).put(field, maxSize(property));
+            collectBody(name + capitalize(field), property);
+        });
+    }
+
+    /** The maximum length of a string or an array, or 0 if the contract states none. */
+    private int maxSize(Schema schema) {
+        String keyword = resolve(schema).has("items") ? "maxItems" : "maxLength";
+        return (schema.has(keyword) ? schema : resolve(schema)).keywords.get(keyword) instanceof Integer max ? max : 0;
+    }
+
+    private Schema resolve(Schema schema) {
+        if (schema.keywords.get("$ref") instanceof String reference) {
+            String[] parts = reference.split("/", -1);
+            return resolve(components.child(parts[2]).child(parts[3]));
+        }
+        return schema;
+    }
+
+    /** One class serves all operations, because most parameters are read by code that several operations share. */
+    private String parametersSource() {
+        String constants = parameters.keySet().stream()
+                .map(name -> "    public static final String %s = \"%s\";\n".formatted(constant(name), name))
+                .collect(Collectors.joining());
+        return "public " + view("Parameters", parameters, constants);
+    }
+
+    private String bodySource() {
+        StringBuilder source = new StringBuilder("public final class Body {\n    private Body() {}\n");
+        bodies.forEach((name, fields) -> source.append(("\npublic static " + view(name, fields, "")).indent(4)));
+        return source.append("}\n").toString();
+    }
+
+    private static String view(String name, Map<String, Integer> maxSizes, String constants) {
+        StringBuilder source = new StringBuilder("final class " + name + " extends Fields {\n" + constants);
+        source.append("    public %s(Fields fields) { super(fields.asMap()); }\n".formatted(name));
+        maxSizes.forEach((field, max) -> source.append(
+                "    public Field %s() { return get(\"%s\", %s); }\n".formatted(identifier(field), field, max)));
+        return source.append("}\n").toString();
+    }
+
+    private static String constants(String prefix, List<?> names) {
+        return names.stream().map(name -> prefix + constant((String) name)).collect(Collectors.joining(", "));
+    }
+
+    private static String constant(String name) {
+        return name.replaceAll("[A-Z]", "_$0").toUpperCase(Locale.ROOT);
+    }
+
+    private static String capitalize(String name) {
+        return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+    }
+
+    private static String identifier(String name) {
+        return SourceVersion.isKeyword(name) ? name + "_" : name;
     }
 
     private String source() {
@@ -165,17 +314,11 @@ public final class ApiGenerator {
         List<Field> fields = new ArrayList<>();
         if (documents.putIfAbsent(name, fields) == null) {
             object.children("properties").forEach((field, schema) -> {
-                String place = name + field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1);
+                boolean nullable = resolve(schema).values("type").contains("null");
                 boolean required = object.values("required").contains(field);
-                fields.add(new Field(field, type(place, schema), required, isNullable(schema)));
+                fields.add(new Field(field, type(name + capitalize(field), schema), required, nullable));
             });
         }
-    }
-
-    private boolean isNullable(Schema schema) {
-        return schema.keywords.get("$ref") instanceof String reference
-                ? isNullable(schemas.get(reference.substring(reference.lastIndexOf('/') + 1)))
-                : schema.values("type").contains("null");
     }
 
     private String document(String name, List<Field> fields) {

@@ -1,5 +1,6 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -56,6 +57,7 @@ public final class Contract {
      * @param body schema of the body, null if the operation takes none
      * @param bodyRequired whether the operation needs a body
      * @param asksForCode whether it has {@code x-second-factor: true}
+     * @param roles its {@code x-roles}
      */
     record Operation(
             String id,
@@ -65,7 +67,8 @@ public final class Contract {
             Set<String> required,
             @Nullable Schema body,
             boolean bodyRequired,
-            boolean asksForCode) {}
+            boolean asksForCode,
+            List<String> roles) {}
 
     /** The contract of an API without a WebSocket. */
     public Contract(JsonObject document) {
@@ -104,10 +107,34 @@ public final class Contract {
     public static synchronized JsonObject readAll() {
         if (parsed == null) {
             JsonObject calls = readYaml("/api/openapi.yaml");
+            describeAccess(calls.getJsonObject("paths"));
             sockets = new AsyncApi(readYaml("/api/asyncapi.yaml"), calls);
             parsed = calls;
         }
         return parsed;
+    }
+
+    /** Starts each description with the access rules, because most OpenAPI viewers hide extensions. */
+    private static void describeAccess(JsonObject paths) {
+        for (String path : paths.fieldNames()) {
+            for (Map.Entry<String, Object> method : paths.getJsonObject(path)) {
+                if (method.getValue() instanceof JsonObject operation && operation.containsKey("x-roles")) {
+                    List<String> roles = roles(operation);
+                    String keys =
+                            "credentials".equals(operation.getString("x-scope")) ? "API keys are not accepted. " : "";
+                    String access = roles.contains("public")
+                            ? "No login needed. "
+                            : "Roles: " + String.join(", ", roles) + ". " + keys;
+                    operation.put("description", (access + operation.getString("description", "")).strip());
+                }
+            }
+        }
+    }
+
+    private static List<String> roles(JsonObject operation) {
+        return operation.getJsonArray("x-roles", new JsonArray()).stream()
+                .map(String::valueOf)
+                .toList();
     }
 
     /** Reads a contract from the class path. Blocks. */
@@ -189,6 +216,17 @@ public final class Contract {
     public boolean asksForCode(String id) {
         Operation operation = operations.get(id);
         return operation != null && operation.asksForCode();
+    }
+
+    /** Rejects a role that is not among the operation's {@code x-roles}. */
+    public void authorize(String id, Role role) {
+        List<String> roles = Objects.requireNonNull(operations.get(id)).roles();
+        if (!roles.contains(role.wireName())) {
+            throw Problem.of(
+                    ErrorCode.NOT_ALLOWED,
+                    "The " + role.wireName() + " role cannot use this endpoint, which requires "
+                            + String.join(" or ", roles));
+        }
     }
 
     Collection<Operation> operations() {
@@ -298,7 +336,8 @@ public final class Contract {
                 required,
                 schema,
                 body != null && body.getBoolean("required", false),
-                described.getBoolean("x-second-factor", false));
+                described.getBoolean("x-second-factor", false),
+                roles(described));
     }
 
     private JsonObject resolved(JsonObject parameter) {

@@ -3,6 +3,7 @@ package dev.bourse.platform.http;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.json.JsonObject;
 import java.util.function.IntFunction;
 
@@ -23,8 +24,8 @@ public final class InstrumentDocument {
         return Pages.byPosition(
                 "instruments",
                 total,
-                request.whole("after", 0),
-                request.number("limit", 100),
+                request.whole(Parameters.AFTER, 0),
+                request.number(Parameters.LIMIT, 100),
                 at -> of(instruments.apply(at)));
     }
 }

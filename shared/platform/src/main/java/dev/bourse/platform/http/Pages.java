@@ -1,6 +1,7 @@
 package dev.bourse.platform.http;
 
 import dev.bourse.platform.api.ApiDocument;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -12,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** Writes the pages of lists. A client sends the {@code next} of a page as {@code after} to get the following one. */
 public final class Pages {
     private Pages() {}
+
+    /** The requested page size, which is 100 by default. */
+    public static int limit(Parameters parameters) {
+        return parameters.limit().intOr(100);
+    }
 
     /**
      * A page of a list whose entries have no growing number. Its {@code next} is therefore a position.

@@ -10,13 +10,14 @@ import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +46,7 @@ final class InstrumentAdmin {
     private Future<Reply> add(ApiRequest request) {
         InstrumentDraft draft;
         try {
-            draft = draft(Objects.requireNonNull(request.body()));
+            draft = draft(new Body.NewClusterInstrument(Fields.of(request.body())));
         } catch (IllegalArgumentException wrong) {
             throw problem(ErrorCode.INVALID_FIELD, wrong);
         }
@@ -59,7 +60,7 @@ final class InstrumentAdmin {
     }
 
     private Future<Reply> remove(ApiRequest request) {
-        return registry.remove(request.required("symbol"))
+        return registry.remove(request.required(Parameters.SYMBOL))
                 .onSuccess(removed -> LOG.info("removed instrument {} with id {}", removed.symbol(), removed.id()))
                 .map(removed -> Reply.NOTHING)
                 .recover(failure -> Future.failedFuture(
@@ -74,22 +75,22 @@ final class InstrumentAdmin {
     }
 
     /** The instrument gets as many decimals as its tick size and lot size are written with. */
-    private static InstrumentDraft draft(Map<String, @Nullable Object> body) {
-        BigDecimal tick = decimal(body, "tickSize", "0.01");
-        BigDecimal lot = decimal(body, "lotSize", "1");
+    private static InstrumentDraft draft(Body.NewClusterInstrument body) {
+        BigDecimal tick = decimal(body.tickSize(), "0.01");
+        BigDecimal lot = decimal(body.lotSize(), "1");
         int priceDecimals = Math.clamp(tick.scale(), 0, Decimals.MAX_DECIMALS);
         int sizeDecimals = Math.clamp(lot.scale(), 0, Decimals.MAX_DECIMALS);
         return new InstrumentDraft(
-                String.valueOf(body.get("symbol")),
+                body.symbol().string(),
                 priceDecimals,
                 sizeDecimals,
                 units("tickSize", tick, priceDecimals),
                 units("lotSize", lot, sizeDecimals),
-                units("referencePrice", decimal(body, "referencePrice", "0"), priceDecimals));
+                units("referencePrice", decimal(body.referencePrice(), "0"), priceDecimals));
     }
 
-    private static BigDecimal decimal(Map<String, @Nullable Object> body, String field, String fallback) {
-        return new BigDecimal(String.valueOf(body.getOrDefault(field, fallback)));
+    private static BigDecimal decimal(Field field, String fallback) {
+        return new BigDecimal(field.optional().orElse(fallback));
     }
 
     private static long units(String field, BigDecimal value, int decimals) {

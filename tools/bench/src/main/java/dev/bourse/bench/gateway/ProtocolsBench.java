@@ -2,8 +2,8 @@ package dev.bourse.bench.gateway;
 
 import dev.bourse.bench.gateway.OrderRequests.Trader;
 import dev.bourse.bench.process.ChildJvm;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.request.Fields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

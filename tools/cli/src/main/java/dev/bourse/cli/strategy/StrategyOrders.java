@@ -10,11 +10,13 @@ import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.gateway.model.Step;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.simulator.FlowInstrument;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -92,7 +94,7 @@ final class StrategyOrders {
                 BigDecimal step = instrument.step(money).size();
                 body.computeIfPresent(
                         money.wireName(),
-                        (field, value) -> Step.number(field, value)
+                        (field, value) -> Field.decimal(field, value)
                                 .divide(step, 0, RoundingMode.DOWN)
                                 .multiply(step));
             }
@@ -110,13 +112,13 @@ final class StrategyOrders {
             return;
         }
         try {
-            Fields fields = known(body, OF_REPLACE).notEmpty();
+            var fields = new Body.Replacement(known(body, OF_REPLACE).notEmpty());
             Step tick = own.instrument().step(OrderField.PRICE);
             broker.replace(
                     own.number(),
-                    fields.steps("price", tick),
-                    fields.steps("quantity", own.instrument().step(OrderField.QUANTITY)),
-                    fields.steps("stopPrice", tick),
+                    tick.positiveCount(fields.price(), 0),
+                    own.instrument().step(OrderField.QUANTITY).positiveCount(fields.quantity(), 0),
+                    tick.positiveCount(fields.stopPrice(), 0),
                     OrderReader.change(OrderReader.values(fields, Fields.ABSENT, own.instrument())));
         } catch (Problem problem) {
             refuse(name, own.instrument().listed().symbol(), CHANGE_REJECTED, problem);

@@ -2,10 +2,10 @@ package dev.bourse.fix.order;
 
 import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.fix.message.FixBody;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.request.Call;
 
 /** The client of a session, with the rights that it has at the moment. */
 public interface OrderClient {

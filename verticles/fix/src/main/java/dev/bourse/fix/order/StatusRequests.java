@@ -2,9 +2,9 @@ package dev.bourse.fix.order;
 
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.RequestTags;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.bourse.fix.session;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.message.RequestTags;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.access.Scope;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import dev.bourse.fix.order.OrderReports;
 import dev.bourse.fix.store.SessionPosition;
 import dev.bourse.gateway.ClientAdmission;
 import dev.bourse.gateway.EntryGateway;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.entry.MemberLeases;
@@ -16,6 +15,7 @@ import dev.bourse.platform.flow.LogThrottle;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
@@ -126,7 +126,7 @@ final class Logons {
 
     private void authorize(LogonRequest logon, Principal principal) {
         if (logon.dropCopy()) {
-            Call.ORDERS.check(principal);
+            principal.authorize(Call.ORDERS);
         }
         if (logon.copiedAccount() != 0 && !host.gateway().accounts().mayRead(principal, logon.copiedAccount())) {
             throw Problem.of(

@@ -4,7 +4,7 @@ import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.order.OrderClient;
 import dev.bourse.gateway.EntryGateway;
-import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.CallPriority;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.model.ListedInstrument;
@@ -14,6 +14,7 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.time.Clock;
 import org.jspecify.annotations.Nullable;
 
@@ -90,13 +91,13 @@ final class SessionRights implements OrderClient {
 
     @Override
     public void admit(Call call) {
-        if (limit != null && call.cancels()) {
+        if (limit != null && CallPriority.cancels(call)) {
             gateway.admission().rates().admit(principal, true);
             usedReserve = true;
         } else {
             admit();
         }
-        call.check(principal);
+        principal.authorize(call);
     }
 
     @Override

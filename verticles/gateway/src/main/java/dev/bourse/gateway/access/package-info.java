@@ -1,6 +1,6 @@
 /**
- * Authorizes requests by role and scope. Anything that {@link dev.bourse.gateway.access.Call} does not explicitly allow
- * is denied.
+ * Authorizes requests by role and scope. Anything that {@link dev.bourse.platform.request.Call} does not explicitly
+ * allow is denied.
  */
 @NullMarked
 package dev.bourse.gateway.access;

@@ -11,11 +11,11 @@ import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.order.OrderValues;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Field;
 import java.util.Arrays;
 import java.util.function.ToIntFunction;
 import org.agrona.DirectBuffer;
@@ -187,7 +187,7 @@ final class BinaryOrder {
         for (int at = offset; at < offset + PlaceOrderDecoder.clientOrderIdLength() && block.getByte(at) != 0; at++) {
             id.append((char) Byte.toUnsignedInt(block.getByte(at)));
         }
-        if (!id.isEmpty() && !Fields.isClientId(id)) {
+        if (!id.isEmpty() && !Field.isClientId(id)) {
             throw Problem.of(ErrorCode.INVALID_FIELD, "clientOrderId must have only printable ASCII characters")
                     .field("clientOrderId");
         }

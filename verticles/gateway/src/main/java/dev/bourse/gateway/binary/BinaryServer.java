@@ -1,7 +1,6 @@
 package dev.bourse.gateway.binary;
 
 import dev.bourse.client.protocol.LogoutReason;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.CallsInProgress;
@@ -11,12 +10,13 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.trading.OrderService;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Hop;
 import dev.bourse.platform.telemetry.Telemetry;

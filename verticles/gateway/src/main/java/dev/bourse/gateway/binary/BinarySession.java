@@ -7,7 +7,6 @@ import dev.bourse.client.protocol.LogoutReason;
 import dev.bourse.client.protocol.MessageHeaderDecoder;
 import dev.bourse.client.protocol.SubscribeDecoder;
 import dev.bourse.exchange.order.OrderKey;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.binary.BinaryCalls.BinaryAnswer;
 import dev.bourse.gateway.call.AccountAccess;
@@ -19,12 +18,13 @@ import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.trading.TradingSession;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -260,7 +260,7 @@ final class BinarySession {
         services.exchange().requireCurrent();
         if (call != null) {
             try {
-                call.check(principal());
+                principal().authorize(call);
             } catch (Problem denied) {
                 services.identity().recordRejection(call, caller, denied);
                 throw denied;
@@ -302,7 +302,8 @@ final class BinarySession {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "A connection can log on only once");
         }
         long seconds = new Fields(Map.of("timeoutSeconds", BigDecimal.valueOf(logon.timeoutSeconds())))
-                .whole("timeoutSeconds", 5, 300);
+                .get("timeoutSeconds")
+                .whole(5, 300);
         boolean cancelOnDisconnect = BinaryOrder.flag("cancelOnDisconnect", logon.cancelOnDisconnectRaw());
         Signed signed = new Signed(logon.key(), String.valueOf(logon.timestamp()), logon.nonce(), logon.signature());
         authenticating = true;
@@ -327,14 +328,14 @@ final class BinarySession {
         if (!cancelOnDisconnect) {
             return Future.succeededFuture(BinaryAnswer.confirming(0, 0));
         }
-        Call.CANCEL_AFTER.check(principal);
+        principal.authorize(Call.CANCEL_AFTER);
         Future<?> timer = session.cancelOnDisconnect(seconds);
         caller = newCaller();
         return timer.map(BinaryAnswer.confirming(0, 0));
     }
 
     private Future<BinaryAnswer> subscribe(SubscribeDecoder request) {
-        Call.EVENTS.check(principal());
+        principal().authorize(Call.EVENTS);
         Account account = services.events().account(principal());
         long after = request.after() < 0 ? services.exchange().model().applied() : request.after();
         boolean balances = BinaryOrder.flag("balances", request.balancesRaw());

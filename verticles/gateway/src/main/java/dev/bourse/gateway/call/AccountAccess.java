@@ -14,11 +14,13 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -106,15 +108,16 @@ public final class AccountAccess {
 
     /** The account in some fields of a request or in its parameters, otherwise the caller's only one. */
     public int named(Request request, Fields fields, FirmRight right) {
-        Fields naming = fields.has("account") ? fields : request.parameters();
+        Field inUrl = request.parameters().account();
+        Field account = fields.has(inUrl.name()) ? fields.get(inUrl.name()) : inUrl;
         Principal principal = request.principal();
-        return require(principal, right, naming.has("account") ? number(naming, "account") : only(principal));
+        return require(principal, right, account.isPresent() ? number(account) : only(principal));
     }
 
     /** The account to read. Without the parameter {@code account}, this is a trader's whole firm or only account. */
-    public Account read(Principal principal, Fields parameters) {
-        if (parameters.has("account") || principal.role() != Role.TRADER) {
-            return account(require(principal, FirmRight.READ, number(parameters, "account")));
+    public Account read(Principal principal, Parameters parameters) {
+        if (parameters.account().isPresent() || principal.role() != Role.TRADER) {
+            return account(require(principal, FirmRight.READ, number(parameters.account())));
         }
         boolean restricted = membership(principal)
                 .filter(member -> !member.accounts().isEmpty())
@@ -123,7 +126,7 @@ public final class AccountAccess {
     }
 
     /** The account to read, for calls that have no answer for a whole firm. */
-    public Account readSingle(Principal principal, Fields parameters) {
+    public Account readSingle(Principal principal, Parameters parameters) {
         Account account = read(principal, parameters);
         if (account.isFirm()) {
             throw Problem.of(ErrorCode.ACCOUNT_IS_FIRM).field("account");
@@ -133,7 +136,7 @@ public final class AccountAccess {
 
     /** The firm in the path of a request. A trader must be one of its administrators. */
     public Firm managedFirm(Request request) {
-        int firm = number(request.parameters(), "firm");
+        int firm = number(request.parameters().firm());
         if (request.principal().role() == Role.TRADER) {
             require(request.principal(), FirmRight.MANAGE, firm);
         }
@@ -185,8 +188,8 @@ public final class AccountAccess {
         return users.user(principal.user()).flatMap(User::membership);
     }
 
-    public static int number(Fields fields, String name) {
-        return (int) fields.whole(name, 0, MAX_ACCOUNT);
+    public static int number(Field field) {
+        return (int) field.whole(0, MAX_ACCOUNT);
     }
 
     private boolean may(Principal principal, FirmRight right, int account) {

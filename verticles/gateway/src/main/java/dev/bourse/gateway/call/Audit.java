@@ -3,23 +3,26 @@ package dev.bourse.gateway.call;
 import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 import static dev.bourse.platform.api.ApiDocument.unlessZero;
 
-import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.CallPriority;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.audit.AuditEntry;
 import dev.bourse.gateway.audit.AuditEntry.Outcome;
 import dev.bourse.gateway.audit.AuditQuery;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -185,7 +188,7 @@ public final class Audit {
                     URGENT.contains(call) ? "urgent" : "",
                     entry.parameters().length());
         } catch (Problem tooMany) {
-            if (!call.isProtective() || !takeReserve(principal, entry)) {
+            if (!CallPriority.isProtective(call) || !takeReserve(principal, entry)) {
                 return Future.failedFuture(tooMany);
             }
         }
@@ -230,21 +233,21 @@ public final class Audit {
 
     /** Answers queries of the log. */
     Future<Reply> read(Request request) {
-        return readSince(request.parameters(), request.parameters().whole("startTime", 0, Long.MAX_VALUE, 0) / 1_000);
+        return readSince(request.parameters(), request.parameters().startTime().wholeOr(0) / 1_000);
     }
 
     /** Answers a query of the entries from a time on. */
-    public Future<Reply> readSince(Fields parameters, long startMillis) {
+    public Future<Reply> readSince(Parameters parameters, long startMillis) {
         AuditQuery query = new AuditQuery(
                 startMillis,
-                parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE) / 1_000,
-                parameters.text("user", MAX_NAME_LENGTH, ""),
-                parameters.text("call", MAX_NAME_LENGTH, ""),
-                parameters.text("show", MAX_NAME_LENGTH, "all").equals("changes") ? READS : List.of(),
+                parameters.endTime().wholeOr(Long.MAX_VALUE) / 1_000,
+                parameters.user().textOr(""),
+                parameters.call().textOr(""),
+                parameters.show().textOr("all").equals("changes") ? READS : List.of(),
                 new AuditQuery.Paging(
-                        parameters.text("order", MAX_NAME_LENGTH, "oldest").equals("newest"),
-                        parameters.whole("after", 0, Long.MAX_VALUE, 0),
-                        (int) parameters.whole("limit", 1, 1_000, 100)));
+                        parameters.order().textOr("oldest").equals("newest"),
+                        parameters.after().wholeOr(0),
+                        Pages.limit(parameters)));
         return log.read(query).map(page -> {
             List<Api.AuditEntry> entries = new ArrayList<>();
             page.entries().forEach(entry -> entries.add(document(entry)));
@@ -255,17 +258,16 @@ public final class Audit {
 
     /** Checks whether the log is as it was written. */
     Future<Reply> check(Request request) {
-        return log.check(request.parameters().whole("after", 0, Long.MAX_VALUE, 0))
-                .map(check -> {
-                    Api.AuditCheck body = new Api.AuditCheck()
-                            .intact(check.fault().isEmpty())
-                            .last(check.last())
-                            .hash(check.hash());
-                    if (!check.fault().isEmpty()) {
-                        body.broken(check.last() + 1).fault(check.fault());
-                    }
-                    return Reply.ok(check.next() > 0 ? body.next(String.valueOf(check.next())) : body);
-                });
+        return log.check(request.parameters().after().wholeOr(0)).map(check -> {
+            Api.AuditCheck body = new Api.AuditCheck()
+                    .intact(check.fault().isEmpty())
+                    .last(check.last())
+                    .hash(check.hash());
+            if (!check.fault().isEmpty()) {
+                body.broken(check.last() + 1).fault(check.fault());
+            }
+            return Reply.ok(check.next() > 0 ? body.next(String.valueOf(check.next())) : body);
+        });
     }
 
     private boolean isRecorded(Call call, Principal principal) {
@@ -280,10 +282,10 @@ public final class Audit {
 
     private AuditEntry entry(Call call, Request request) {
         JsonObject parameters = new JsonObject();
-        add(parameters, request.parameters().all());
-        add(parameters, request.body().all());
+        add(parameters, request.parameters().asMap());
+        add(parameters, request.body().asMap());
         Principal principal = request.principal();
-        Object named = request.body().all().get("user");
+        Object named = new Body.Credentials(request.body()).user().orNull();
         String user = principal.user().isEmpty() && named instanceof String name ? name : principal.user();
         return new AuditEntry(
                 0,

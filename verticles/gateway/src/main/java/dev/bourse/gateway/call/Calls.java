@@ -1,13 +1,13 @@
 package dev.bourse.gateway.call;
 
-import dev.bourse.gateway.access.Call;
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.identity.SecondFactorCodes;
-import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.Hop;
 import io.vertx.core.Future;
 import java.util.EnumMap;
@@ -115,12 +115,12 @@ public final class Calls {
     private Future<Reply> handle(Call call, Request request, boolean approved) {
         long began = System.nanoTime();
         try {
-            call.check(request.principal());
+            request.principal().authorize(call);
             secondFactors.requireEnrolled(call, request.principal());
             contract.check(
                     call.operation(),
-                    request.parameters().all(),
-                    request.body() == Fields.ABSENT ? null : request.body().all());
+                    request.parameters().asMap(),
+                    request.body() == Fields.ABSENT ? null : request.body().asMap());
             Handler handler = handlers.get(call);
             if (handler == null) {
                 throw new IllegalStateException(call + " has no handler");

@@ -1,13 +1,15 @@
 package dev.bourse.gateway.call;
 
 import dev.bourse.exchange.client.ExchangeClient;
-import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.CallPriority;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
 import io.vertx.core.Future;
 import java.util.EnumSet;
 import java.util.List;
@@ -31,11 +33,11 @@ public final class CallsInProgress {
             Call.SAVE_PREFERENCE,
             Call.MERGE_PREFERENCE,
             Call.DELETE_PREFERENCE,
-            Call.PLACE_PARENT,
-            Call.CHANGE_PARENT,
-            Call.PARENT,
-            Call.PARENTS,
-            Call.DECISIONS,
+            Call.PLACE_PARENT_ORDER,
+            Call.CHANGE_PARENT_ORDER,
+            Call.PARENT_ORDER,
+            Call.PARENT_ORDERS,
+            Call.ROUTING_DECISIONS,
             Call.TRANSFERS,
             Call.DESTINATIONS,
             Call.ADD_DESTINATION,
@@ -61,11 +63,14 @@ public final class CallsInProgress {
 
     /** Executes a call if its party is within its quota. Each command of a batch counts separately. */
     Future<Reply> execute(Call call, Request request, Supplier<Future<Reply>> answer) {
-        if (call.limitsItself()) {
+        if (CallPriority.limitsItself(call)) {
             return answer.get();
         }
-        FairPool pool = call.cancels(request.body().all()) ? cancels : OF_DATABASE.contains(call) ? database : calls;
-        int commands = call == Call.ORDER_BATCH && request.body().all().get("commands") instanceof List<?> batch
+        FairPool pool = CallPriority.cancels(call, request.body().asMap())
+                ? cancels
+                : OF_DATABASE.contains(call) ? database : calls;
+        int commands = call == Call.ORDER_BATCH
+                        && new Body.OrderBatch(request.body()).commands().orNull() instanceof List<?> batch
                 ? batch.size()
                 : 1;
         return execute(pool, request, commands, answer);

@@ -1,13 +1,14 @@
 package dev.bourse.gateway.call;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.identity.AccountClaim;
 import dev.bourse.gateway.identity.Key;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.FirmDocuments;
-import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class ChangedValues {
         return switch (call) {
             case CREATE_KEY, REVOKE_KEY, CHANGE_PASSWORD, CONFIRM_SECOND_FACTOR, REMOVE_SECOND_FACTOR ->
                 user(request.principal().user());
-            case CREATE_USER, ADD_MEMBER -> user(text(request.body(), "user"));
+            case CREATE_USER, ADD_MEMBER -> user(text(new Body.NewUser(request.body()).user()));
             case CHANGE_USER,
                     CHANGE_MEMBER,
                     CHANGE_ROLE,
@@ -39,13 +40,15 @@ final class ChangedValues {
                     RESET_PASSWORD,
                     RESET_SECOND_FACTOR,
                     END_SESSIONS,
-                    REVOKE_USER_KEY -> user(text(request.parameters(), "user"));
-            case VERIFY, KILL_SWITCH, SET_CREDIT_LIMIT, LIQUIDATE -> account(text(request.parameters(), "account"));
-            case DEPOSIT -> account(text(request.body(), "account"));
-            case CHANGE_TRANSFER, ANSWER_PAYMENT -> transfer(text(request.parameters(), "id"));
+                    REVOKE_USER_KEY -> user(text(request.parameters().user()));
+            case VERIFY, KILL_SWITCH, SET_CREDIT_LIMIT, LIQUIDATE ->
+                account(text(request.parameters().account()));
+            case DEPOSIT -> account(text(new Body.Deposit(request.body()).account()));
+            case CHANGE_TRANSFER, ANSWER_PAYMENT ->
+                transfer(text(request.parameters().id()));
             case CHANGE_PHASE ->
                 exchange.model()
-                        .instrument(text(request.parameters(), "symbol"))
+                        .instrument(text(request.parameters().symbol()))
                         .map(listed -> Documents.instrument(listed, exchange.model(), exchange.isPrefunded())
                                 .json());
             default -> Optional.empty();
@@ -97,7 +100,7 @@ final class ChangedValues {
         return json;
     }
 
-    private static String text(Fields fields, String name) {
-        return String.valueOf(fields.all().get(name));
+    private static String text(Field field) {
+        return String.valueOf(field.orNull());
     }
 }

@@ -2,7 +2,6 @@ package dev.bourse.gateway.call;
 
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.Problem;
@@ -23,11 +22,8 @@ public final class CommandBatches {
      *
      * @param field the name of a successful item's reply in its result
      */
-    public static Future<Reply> execute(
-            ExchangeService exchange,
-            List<Fields> items,
-            Function<Fields, PreparedCommand<Reply>> prepare,
-            String field) {
+    public static <T> Future<Reply> execute(
+            ExchangeService exchange, List<T> items, Function<T, PreparedCommand<Reply>> prepare, String field) {
         Function<Reply, Future<JsonObject>> succeeded = reply -> Future.succeededFuture(
                 new JsonObject().put("status", reply.status()).put(field, reply.body()));
         return results(exchange, items, item -> prepare.apply(item).then(succeeded), CommandBatches::rejected)

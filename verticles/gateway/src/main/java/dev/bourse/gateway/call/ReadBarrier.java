@@ -1,10 +1,10 @@
 package dev.bourse.gateway.call;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.EnumSet;

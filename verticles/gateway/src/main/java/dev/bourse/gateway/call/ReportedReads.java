@@ -3,7 +3,6 @@ package dev.bourse.gateway.call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.audit.AuditEntry;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
@@ -13,6 +12,7 @@ import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -37,7 +37,6 @@ public final class ReportedReads {
     private static final long REPEAT_MILLIS = 60_000;
     private static final int MAX_RECENT = 10_000;
     private static final int MAX_RECENT_LENGTH = 500;
-    private static final int MAX_TEXT_LENGTH = 64;
 
     private final AuditLog log;
     private final Users users;
@@ -86,19 +85,19 @@ public final class ReportedReads {
     }
 
     private AuditEntry entry(Request request) {
-        Fields body = request.body();
-        String call = body.text("call", MAX_TEXT_LENGTH);
+        var body = new Body.ReportedRead(request.body());
+        String call = body.call().text();
         if (!ReadLog.CALLS.contains(call)) {
-            throw body.invalid("call", "one of " + ReadLog.CALLS);
+            throw body.call().invalid("one of " + ReadLog.CALLS);
         }
-        String code = body.text("code", MAX_TEXT_LENGTH, "");
+        String code = body.code().textOr("");
         if (!code.isEmpty()
                 && Arrays.stream(ErrorCode.values())
                         .noneMatch(known -> known.wireName().equals(code))) {
-            throw body.invalid("code", "an error code");
+            throw body.code().invalid("an error code");
         }
         JsonObject parameters = new JsonObject();
-        body.fields("parameters").all().forEach((name, value) -> parameters.put(name, String.valueOf(value)));
+        body.parameters().fields().asMap().forEach((name, value) -> parameters.put(name, String.valueOf(value)));
         Principal user = request.principal();
         return new AuditEntry(
                 0,
@@ -110,7 +109,7 @@ public final class ReportedReads {
                         request.address().toString()),
                 call,
                 parameters.encode(),
-                new AuditEntry.Outcome((int) body.whole("status", 200, 599, 0), code, "", ""));
+                new AuditEntry.Outcome(body.status().intOr(0), code, "", ""));
     }
 
     private void charge(Request request, int bytes) {

@@ -1,8 +1,9 @@
 package dev.bourse.gateway.call;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import java.util.Optional;
 
 /**
@@ -19,7 +20,7 @@ import java.util.Optional;
 public record Request(
         Principal principal,
         Address address,
-        Fields parameters,
+        Parameters parameters,
         Fields body,
         long connectionId,
         String code,
@@ -27,7 +28,7 @@ public record Request(
     /** A call whose orders may borrow. */
     public Request(
             Principal principal, Address address, Fields parameters, Fields body, long connectionId, String code) {
-        this(principal, address, parameters, body, connectionId, code, Optional.empty());
+        this(principal, address, new Parameters(parameters), body, connectionId, code, Optional.empty());
     }
 
     /** A call whose orders do not depend on a connection, and that has no code. */

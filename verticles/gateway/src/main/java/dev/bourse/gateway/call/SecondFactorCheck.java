@@ -1,7 +1,7 @@
 package dev.bourse.gateway.call;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.platform.request.Call;
 import io.vertx.core.Future;
 
 /** What {@link Calls} asks about the second factor of a caller. Used on the gateway's context. */

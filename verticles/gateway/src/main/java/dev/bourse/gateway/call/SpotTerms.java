@@ -2,7 +2,7 @@ package dev.bourse.gateway.call;
 
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.SpotFlags;
-import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.request.Fields;
 
 /**
  * What the API of another spot market adds to a call.

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.identity;
 
 import dev.bourse.gateway.access.KeyLimits;
-import dev.bourse.gateway.access.Scope;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Network;
 import java.util.List;

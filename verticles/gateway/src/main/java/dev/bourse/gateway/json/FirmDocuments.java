@@ -6,8 +6,8 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.request.Fields;
 import java.util.List;
 
 /** The JSON documents of firms, their members and their allocations. */

@@ -34,15 +34,16 @@ import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.exchange.risk.AuctionDurations;
 import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.risk.BreakerRules;
+import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.state.Allocation;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.ExchangeTrade;
 import dev.bourse.gateway.model.Limits;
 import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.platform.request.Body;
 import java.util.Arrays;
 import java.util.OptionalInt;
-import java.util.function.ToIntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes the commands of the gateway, each as a new array. Not thread-safe. */
@@ -356,16 +357,16 @@ public final class Commands {
         return copy(writer.cancelAllOfInstrument(++correlationId, instrument, sides));
     }
 
-    /** Sets the capacities of the exchange, which the function gives by their names. A value of 0 stays as it is. */
-    public byte[] setCapacities(ToIntFunction<String> capacity) {
+    /** Sets the capacities of the exchange. An absent field keeps its current value. */
+    public byte[] setCapacities(Body.Capacities body) {
         return copy(writer.lengthOf(writer.setCapacities(++correlationId)
-                .orders(capacity.applyAsInt("orders"))
-                .ordersPerSide(capacity.applyAsInt("ordersPerSide"))
-                .ordersPerAccount(capacity.applyAsInt("ordersPerAccount"))
-                .accounts(capacity.applyAsInt("accounts"))
-                .holdings(capacity.applyAsInt("holdings"))
-                .idsPerSecond(capacity.applyAsInt("idsPerSecond"))
-                .idSeconds(capacity.applyAsInt("idSeconds"))));
+                .orders((int) body.orders().whole(1, Integer.MAX_VALUE, 0))
+                .ordersPerSide((int) body.ordersPerSide().whole(1, Integer.MAX_VALUE, 0))
+                .ordersPerAccount((int) body.ordersPerAccount().whole(1, Integer.MAX_VALUE, 0))
+                .accounts((int) body.accounts().whole(1, Integer.MAX_VALUE, 0))
+                .holdings((int) body.holdings().whole(1, Integer.MAX_VALUE, 0))
+                .idsPerSecond((int) body.idsPerSecond().whole(1, Integer.MAX_VALUE, 0))
+                .idSeconds((int) body.idSeconds().whole(1, Capacities.MAX_ID_SECONDS, 0))));
     }
 
     /** Halts the whole market, or resumes it. */

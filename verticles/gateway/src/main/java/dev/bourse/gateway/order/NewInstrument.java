@@ -11,6 +11,8 @@ import dev.bourse.market.csv.Csv;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Field;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -36,85 +38,85 @@ public record NewInstrument(
             List.of(MatchingPolicy.PRICE_TIME, MatchingPolicy.PRO_RATA, MatchingPolicy.PRICE_SIZE_TIME);
 
     /** Reads an instrument. The request has tick and lot as decimal numbers. */
-    public static NewInstrument of(Fields fields, ReadModel model) {
-        String symbol = symbol(fields, "symbol");
-        Asset base = asset(fields, "base", model);
-        Asset quote = asset(fields, "quote", model);
+    public static NewInstrument of(Body.NewInstrument fields, ReadModel model) {
+        String symbol = symbol(fields.symbol());
+        Asset base = asset(fields.base(), model);
+        Asset quote = asset(fields.quote(), model);
         if (base.id() == quote.id()) {
             throw Problem.of(
                             ErrorCode.INVALID_INSTRUMENT,
                             "The quote asset " + quote.symbol() + " must differ from the base asset")
                     .field("quote");
         }
-        long lot = base.step().count("lotSize", fields.value("lotSize"));
+        long lot = base.step().count(fields.lotSize());
         BigDecimal costOfLot =
-                fields.decimal("tickSize").multiply(base.step().size().multiply(BigDecimal.valueOf(lot)));
+                fields.tickSize().decimal().multiply(base.step().size().multiply(BigDecimal.valueOf(lot)));
         BigDecimal fraction = NewTicks.commonStep(costOfLot, quote.step().size());
         BigDecimal units = costOfLot.divide(fraction);
         BigDecimal divisor = quote.step().size().divide(fraction);
         if (lot < 1) {
-            throw fields.invalid("lotSize", "a number above 0");
+            throw fields.lotSize().invalid("a number above 0");
         }
         if (units.signum() <= 0
                 || units.compareTo(BigDecimal.valueOf(1L << 40)) > 0
                 || divisor.compareTo(BigDecimal.valueOf(TickHistory.MAX_DIVISOR)) > 0) {
-            throw fields.invalid(
-                    "tickSize",
-                    "a price at which a lot costs a multiple of "
+            throw fields.tickSize()
+                    .invalid("a price at which a lot costs a multiple of "
                             + quote.step()
                                     .size()
                                     .divide(BigDecimal.valueOf(TickHistory.MAX_DIVISOR))
                                     .toPlainString() + ", and at most 2^40 times that amount");
         }
-        FeeSchedule fees = FeeSchedule.of(FeeFields.maker(fields, 0), FeeFields.taker(fields, 0));
+        FeeSchedule fees =
+                FeeSchedule.of(FeeFields.maker(fields.makerFeeBps(), 0), FeeFields.taker(fields.takerFeeBps(), 0));
         return new NewInstrument(
                 symbol,
                 base,
                 quote,
                 fees,
-                FeeFields.asset(fields, FeeAsset.QUOTE, fees.makerPpm(), lot),
+                FeeFields.asset(new Body.Fees(fields), FeeAsset.QUOTE, fees.makerPpm(), lot),
                 lot,
                 units.longValueExact(),
                 divisor.intValueExact(),
-                fields.steps("referencePrice", new Step(fields.decimal("tickSize"))));
+                new Step(fields.tickSize().decimal()).positiveCount(fields.referencePrice(), 0));
     }
 
     /** Reads a matching policy. The default is price-time. */
-    public static MatchingPolicy matchingPolicy(Fields fields) {
-        return fields.choice("matchingPolicy", POLICIES, MatchingPolicy.PRICE_TIME);
+    public static MatchingPolicy matchingPolicy(Field field) {
+        return field.choice(POLICIES, MatchingPolicy.PRICE_TIME);
     }
 
     /** Reads a symbol: 1 to 16 printable ASCII characters without spaces. */
-    public static String symbol(Fields fields, String name) {
-        String symbol = fields.text(name, 16);
+    public static String symbol(Field field) {
+        String symbol = field.text();
         if (symbol.chars().anyMatch(c -> c <= ' ' || c > '~')) {
-            throw fields.invalid(name, "1 to 16 printable ASCII characters without spaces");
+            throw field.invalid("1 to 16 printable ASCII characters without spaces");
         }
         if (Csv.startsFormula((byte) symbol.charAt(0))) {
             throw Problem.of(
                             ErrorCode.INVALID_SYMBOL,
                             "The symbol '" + symbol + "' cannot begin with " + symbol.charAt(0)
                                     + ", because a spreadsheet would read it as a formula")
-                    .field(name);
+                    .field(field.name());
         }
         return symbol;
     }
 
     /** Reads a new symbol for an instrument. It must be valid in the analysis and in the path of a URL. */
-    public static String newSymbol(Fields fields, String name) {
-        String symbol = symbol(fields, name);
+    public static String newSymbol(Field field) {
+        String symbol = symbol(field);
         if (!Instrument.isSymbol(symbol) || Instrument.isDerived(symbol) || symbol.matches("\\.+")) {
-            throw fields.invalid(
-                    name, "a symbol that has no comma, double quote, backslash or leading ^, and is not just dots");
+            throw field.invalid(
+                    "a symbol that has no comma, double quote, backslash or leading ^, and is not just dots");
         }
         return symbol;
     }
 
     /** The asset whose symbol is in a field. */
-    public static Asset asset(Fields fields, String name, ReadModel model) {
-        String symbol = fields.text(name, 16);
+    public static Asset asset(Field field, ReadModel model) {
+        String symbol = field.text();
         return model.asset(symbol)
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ASSET, "The asset '" + symbol + "' does not exist")
-                        .field(name));
+                        .field(field.name()));
     }
 }

@@ -4,6 +4,8 @@ import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Step;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Body.TicksTickTableItem;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -16,26 +18,24 @@ import java.util.List;
  * @param table in the ticks of that divisor
  */
 public record NewTicks(int divisor, TickTable table) {
-    private static final String SIZE = "tickSize";
-    private static final String TABLE = "tickTable";
-    private static final String FROM = "from";
 
     /** Reads either one tick size or a table. */
-    public static NewTicks of(Fields body, ListedInstrument instrument) {
-        if (body.has(SIZE) == body.has(TABLE)) {
-            throw body.invalid(TABLE, "present if and only if tickSize is absent");
+    public static NewTicks of(Body.Ticks body, ListedInstrument instrument) {
+        if (body.tickSize().isPresent() == body.tickTable().isPresent()) {
+            throw body.tickTable().invalid("present if and only if tickSize is absent");
         }
-        List<Fields> rows = body.has(SIZE) ? List.of(body) : body.list(TABLE, TickTable.MAX_RANGES, row -> row);
+        List<TicksTickTableItem> rows = body.tickSize().isPresent()
+                ? List.of(new TicksTickTableItem(body))
+                : body.tickTable().list(TicksTickTableItem::new);
         BigDecimal present = instrument.tick().size();
         BigDecimal unit = present;
-        for (Fields row : rows) {
-            unit = commonStep(unit, row.decimal(SIZE));
+        for (TicksTickTableItem row : rows) {
+            unit = commonStep(unit, row.tickSize().decimal());
             if (unit.multiply(BigDecimal.valueOf(TickHistory.MAX_DIVISOR / instrument.tickDivisor()))
                             .compareTo(present)
                     < 0) {
-                throw row.invalid(
-                        SIZE,
-                        "a step that divides " + instrument.tick() + " into at most "
+                throw row.tickSize()
+                        .invalid("a step that divides " + instrument.tick() + " into at most "
                                 + TickHistory.MAX_DIVISOR / instrument.tickDivisor()
                                 + " parts, or a multiple of such a part");
             }
@@ -52,21 +52,21 @@ public record NewTicks(int divisor, TickTable table) {
         return new BigDecimal(common, scale);
     }
 
-    private static TickTable table(List<Fields> rows, Step tick) {
+    private static TickTable table(List<TicksTickTableItem> rows, Step tick) {
         List<TickTable.Range> ranges = new ArrayList<>();
-        for (Fields row : rows) {
-            long step = row.steps(SIZE, tick);
+        for (TicksTickTableItem row : rows) {
+            long step = tick.positiveCount(row.tickSize(), 0);
             if (step > Integer.MAX_VALUE) {
-                throw row.invalid(SIZE, "at most " + tick.text(Integer.MAX_VALUE));
+                throw row.tickSize().invalid("at most " + tick.text(Integer.MAX_VALUE));
             }
-            ranges.add(new TickTable.Range(row.has(FROM) ? tick.count(FROM, row.value(FROM)) : 0, step));
+            ranges.add(new TickTable.Range(row.from().isPresent() ? tick.count(row.from()) : 0, step));
             if (!new TickTable(ranges).isValid()) {
-                throw row.invalid(
-                        FROM,
-                        ranges.size() == 1
-                                ? "0 in the first range"
-                                : "a multiple of both this tick size and the previous one,"
-                                        + " above the previous range and below 2^31 steps");
+                throw row.from()
+                        .invalid(
+                                ranges.size() == 1
+                                        ? "0 in the first range"
+                                        : "a multiple of both this tick size and the previous one,"
+                                                + " above the previous range and below 2^31 steps");
             }
         }
         return new TickTable(ranges);

@@ -7,6 +7,10 @@ import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.model.OrderSteps;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,7 +37,7 @@ public final class OrderReader {
      * @param derived options that no client can send
      */
     public static OrderValues values(Fields body, Fields derived, OrderSteps instrument) {
-        return new DecimalValues(body, derived, instrument);
+        return new DecimalValues(new Body.NewOrder(body), derived, instrument);
     }
 
     /** Reads an order from JSON, as {@link #read(OrderValues, int, long)} does. */
@@ -88,52 +92,54 @@ public final class OrderReader {
     }
 
     /** Reads the side of a mass cancel, which is both if it names none. */
-    public static Sides sides(Fields parameters) {
-        return parameters.choice("side", List.of(Sides.BUY, Sides.SELL), Sides.BOTH);
+    public static Sides sides(Parameters parameters) {
+        return parameters.side().choice(List.of(Sides.BUY, Sides.SELL), Sides.BOTH);
     }
 
     private static void require(OrderValues values, OrderField field) {
         if (!values.has(field)) {
-            throw Fields.missing(field.wireName());
+            throw Field.missing(field.wireName());
         }
     }
 
-    private record DecimalValues(Fields body, Fields derived, OrderSteps instrument) implements OrderValues {
+    private record DecimalValues(Body.NewOrder body, Fields derived, OrderSteps instrument) implements OrderValues {
         @Override
         public boolean has(OrderField field) {
-            return (field.unit() == OrderField.Unit.INTERNAL ? derived : body).has(field.wireName());
+            return source(field).has(field.wireName());
+        }
+
+        private Fields source(OrderField field) {
+            return field.unit() == OrderField.Unit.INTERNAL ? derived : body;
         }
 
         @Override
         public long value(OrderField field) {
-            String name = field.wireName();
+            Field sent = source(field).get(field.wireName());
             if (field.isPrice() && field.unit() == OrderField.Unit.TICKS) {
-                instrument.requireOnGrid(name, body.value(name));
+                instrument.requireOnGrid(sent.name(), sent.value());
             }
             return switch (field.unit()) {
-                case TICKS, LOTS, MONEY -> body.steps(name, instrument.step(field));
-                case TIME, NUMBER -> body.whole(name, 1, Long.MAX_VALUE);
-                case FLAG -> body.flag(name) ? 1 : 0;
+                case TICKS, LOTS, MONEY -> instrument.step(field).positiveCount(sent, 0);
+                case TIME, NUMBER -> sent.positive();
+                case FLAG -> sent.flag() ? 1 : 0;
                 case CHOICE ->
                     OrderField.code(
                             field == OrderField.ORDER_TYPE && isOneCancelsOther()
                                     ? OrderType.LIMIT
-                                    : body.choice(name, field.choices()));
+                                    : sent.choice(field.choices()));
                 case INTERNAL ->
-                    field.isPrice()
-                            ? derived.steps(name, instrument.step(OrderField.PRICE))
-                            : derived.flag(name) ? 1 : 0;
+                    field.isPrice() ? instrument.step(OrderField.PRICE).positiveCount(sent, 0) : sent.flag() ? 1 : 0;
             };
         }
 
         @Override
         public boolean isOneCancelsOther() {
-            return OCO.equals(body.all().get("orderType"));
+            return OCO.equals(body.orderType().orNull());
         }
 
         @Override
         public String clientOrderId() {
-            return body.has("clientOrderId") ? body.clientId("clientOrderId") : "";
+            return body.clientOrderId().isPresent() ? body.clientOrderId().clientId() : "";
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.bourse.gateway.order;
 
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Order;
+import dev.bourse.platform.request.Field;
 import java.util.Optional;
 
 /**
@@ -14,11 +15,11 @@ public record OrderReference(long id, String clientOrderId) {
     private static final String CLIENT = "client:";
 
     /** Reads a parameter. */
-    public static OrderReference of(Fields parameters, String name) {
-        if (parameters.value(name) instanceof String text && text.startsWith(CLIENT)) {
-            return new OrderReference(0, parameters.clientId(name, CLIENT));
+    public static OrderReference of(Field field) {
+        if (field.value() instanceof String text && text.startsWith(CLIENT)) {
+            return new OrderReference(0, field.clientId(CLIENT));
         }
-        return new OrderReference(parameters.whole(name, 1, Long.MAX_VALUE), "");
+        return new OrderReference(field.positive(), "");
     }
 
     /** Returns true if the client order id is given. */

@@ -2,6 +2,7 @@ package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.gateway.model.Step;
+import dev.bourse.platform.request.Field;
 
 /**
  * Reads fields that are all optional. A field that is absent keeps its value, {@code null} removes the limit, and 0 is
@@ -14,36 +15,36 @@ public final class PartialUpdate {
     private PartialUpdate() {}
 
     /** A limit as a number of steps. */
-    public static long limit(Fields fields, String name, Step step) {
-        if (!fields.all().containsKey(name)) {
+    public static long limit(Field field, Step step) {
+        if (!field.isSent()) {
             return CommandWriter.KEEP;
         }
-        if (!fields.has(name)) {
+        if (!field.isPresent()) {
             return NO_LIMIT;
         }
-        return fields.decimal(name).signum() == 0 ? NOTHING : fields.steps(name, step);
+        return field.decimal().signum() == 0 ? NOTHING : step.positiveCount(field, 0);
     }
 
     /** A limit that is a whole number. */
-    public static long limit(Fields fields, String name, long max) {
-        if (!fields.all().containsKey(name)) {
+    public static long limit(Field field, long max) {
+        if (!field.isSent()) {
             return CommandWriter.KEEP;
         }
-        long number = fields.has(name) ? fields.whole(name, 0, max) : NO_LIMIT;
-        return fields.has(name) && number == 0 ? NOTHING : number;
+        long number = field.isPresent() ? field.whole(0, max) : NO_LIMIT;
+        return field.isPresent() && number == 0 ? NOTHING : number;
     }
 
     /** A distance in basis points, at least 1. {@code null} removes it. */
-    public static int distance(Fields fields, String name, int max) {
-        if (!fields.all().containsKey(name)) {
+    public static int distance(Field field, int max) {
+        if (!field.isSent()) {
             return CommandWriter.KEEP_INT;
         }
-        return fields.has(name) ? (int) fields.whole(name, 1, max) : (int) NO_LIMIT;
+        return field.isPresent() ? (int) field.whole(1, max) : (int) NO_LIMIT;
     }
 
     /** A whole number that cannot be removed. */
-    public static int whole(Fields fields, String name, int min, int max) {
-        return fields.all().containsKey(name) ? (int) fields.whole(name, min, max) : CommandWriter.KEEP_INT;
+    public static int whole(Field field, int min, int max) {
+        return field.isSent() ? (int) field.whole(min, max) : CommandWriter.KEEP_INT;
     }
 
     static int toInt(long limit) {

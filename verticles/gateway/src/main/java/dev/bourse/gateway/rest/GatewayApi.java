@@ -1,12 +1,11 @@
 package dev.bourse.gateway.rest;
 
-import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.CallPriority;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.identity.SecondFactorCodes;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
@@ -17,6 +16,8 @@ import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
@@ -178,12 +179,12 @@ public final class GatewayApi {
         Address address = ConnectionGuard.of(context).client();
         Future<Reply> reply;
         try {
-            if (!call.limitsItself()) {
+            if (!CallPriority.limitsItself(call)) {
                 admit(context, principal, isProtective(call, principal, context));
             }
             Fields parameters = new Fields(Requests.parameters(context));
             // A caller that may not make the call gets that error first, even if the body is invalid.
-            Fields body = call.admits(principal) ? Fields.of(Requests.body(context)) : Fields.ABSENT;
+            Fields body = principal.isAuthorized(call) ? Fields.of(Requests.body(context)) : Fields.ABSENT;
             Optional<SessionCookie> cookie = SessionCookie.of(context.request());
             if (call == Call.REFRESH && cookie.isPresent()) {
                 body = cookie.get().refreshBody();
@@ -206,9 +207,10 @@ public final class GatewayApi {
     /** A batch with an invalid body is counted first, and gets its error afterwards. */
     private static boolean isProtective(Call call, Principal principal, RoutingContext context) {
         try {
-            return (call == Call.ORDER_BATCH && call.admits(principal))
-                    ? call.cancels(Fields.of(Requests.body(context)).all())
-                    : call.isProtective();
+            return (call == Call.ORDER_BATCH && principal.isAuthorized(call))
+                    ? CallPriority.cancels(
+                            call, Fields.of(Requests.body(context)).asMap())
+                    : CallPriority.isProtective(call);
         } catch (Problem invalid) {
             return false;
         }

@@ -1,10 +1,10 @@
 package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.identity.Sessions;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,6 +1,5 @@
 package dev.bourse.gateway.rest;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.platform.http.ConnectionGuard;
@@ -11,6 +10,7 @@ import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -72,7 +72,7 @@ final class Uploads {
         String authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
         Principal principal =
                 authorization == null ? Principal.PUBLIC : authentication.bearer(authorization, clock.millis());
-        call.check(principal);
+        principal.authorize(call);
         return principal;
     }
 

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.socket;
 
-import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.CallPriority;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
@@ -8,7 +8,6 @@ import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.model.Account;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.trading.EventStreams;
@@ -19,6 +18,9 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.http.socket.WebSocketConnection;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -75,7 +77,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         rateLimiter.admit(
                 client.principal(),
                 client.address(),
-                call.isPresent() && (call.get().isProtective() || call.get().cancels(body)));
+                call.isPresent() && (CallPriority.isProtective(call.get()) || CallPriority.cancels(call.get(), body)));
     }
 
     @Override
@@ -123,9 +125,9 @@ public final class Sockets implements SocketServer.Service<Client> {
     }
 
     private Future<Reply> cancelOnDisconnect(Client client, Fields message) {
-        Call.CANCEL_AFTER.check(client.principal());
+        client.principal().authorize(Call.CANCEL_AFTER);
         exchange.requireCurrent();
-        long seconds = message.whole("seconds", 5, 300, 10);
+        long seconds = message.get("seconds").whole(5, 300, 10);
         return client.session()
                 .cancelOnDisconnect(seconds)
                 .map(started -> Reply.ok(new JsonObject().put("seconds", seconds)));
@@ -134,10 +136,12 @@ public final class Sockets implements SocketServer.Service<Client> {
     private Reply logIn(Client client, Fields message) {
         long now = clock.millis();
         if (message.has("token") && message.has("key")) {
-            throw message.invalid("key", "absent if a token is given");
+            throw message.get("key").invalid("absent if a token is given");
         }
         Principal principal = rateLimiter.logIn(client.address(), () -> authenticate(client, message, now));
-        long expires = message.has("token") ? authentication.expiryMillis(message.text("token", 1_024), now) : 0;
+        long expires = message.has("token")
+                ? authentication.expiryMillis(message.get("token").text(1_024), now)
+                : 0;
         if (client.session().isLoggedIn() && !client.principal().user().equals(principal.user())) {
             throw Problem.of(
                     ErrorCode.NOT_ALLOWED, "This connection is logged in as another user. Open a new connection");
@@ -150,23 +154,23 @@ public final class Sockets implements SocketServer.Service<Client> {
 
     private Principal authenticate(Client client, Fields message, long now) {
         if (message.has("token")) {
-            return authentication.token(message.text("token", 1_024), now);
+            return authentication.token(message.get("token").text(1_024), now);
         }
         Signed signed = new Signed(
-                message.text("key", 64),
-                String.valueOf(message.whole("timestamp", 0, Long.MAX_VALUE)),
-                message.text("nonce", 64),
-                message.text("signature", 128));
+                message.get("key").text(64),
+                String.valueOf(message.get("timestamp").whole(0, Long.MAX_VALUE)),
+                message.get("nonce").text(64),
+                message.get("signature").text(128));
         return authentication.signed(signed, "GET", GatewayApi.SOCKETS, client.address(), now);
     }
 
     private Future<Reply> subscribe(Client client, Fields message) {
-        Call.EVENTS.check(client.principal());
+        client.principal().authorize(Call.EVENTS);
         exchange.requireCurrent();
-        Account account = events.account(client.principal(), message);
-        long after = message.whole("after", 0, Long.MAX_VALUE, exchange.model().applied());
-        boolean balances = message.flag("balances");
-        int knownTimeline = message.has("after") ? EventStreams.timeline(message) : 0;
+        Account account = events.account(client.principal(), new Parameters(message));
+        long after = message.get("after").wholeOr(exchange.model().applied());
+        boolean balances = message.get("balances").flag();
+        int knownTimeline = message.has("after") ? EventStreams.timeline(new Parameters(message)) : 0;
         return client.session()
                 .subscribe(account, after, knownTimeline, balances, client)
                 .map(subscribed -> {
@@ -177,7 +181,7 @@ public final class Sockets implements SocketServer.Service<Client> {
     }
 
     private Future<Reply> call(Client client, Fields message) {
-        String operation = message.text("call", 64);
+        String operation = message.get("call").text(64);
         Call call = Call.of(operation)
                 .filter(calls::has)
                 .orElseThrow(
@@ -188,9 +192,9 @@ public final class Sockets implements SocketServer.Service<Client> {
                 new Request(
                         client.principal(),
                         client.address(),
-                        message.fields("parameters"),
-                        message.fields("body"),
+                        message.get("parameters").fields(),
+                        message.get("body").fields(),
                         client.session().connectionId(),
-                        message.text("code", 64, "")));
+                        message.get("code").text(64, "")));
     }
 }

@@ -1,15 +1,14 @@
 package dev.bourse.gateway.trading;
 
-import dev.bourse.exchange.state.Timeline;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.EventCursor;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,8 +74,8 @@ public final class EventStreams {
     }
 
     /** The account that a subscription names, otherwise the caller's own account or firm. */
-    public Account account(Principal principal, Fields subscription) {
-        return subscription.has("account") ? accounts.read(principal, subscription) : account(principal);
+    public Account account(Principal principal, Parameters subscription) {
+        return subscription.account().isPresent() ? accounts.read(principal, subscription) : account(principal);
     }
 
     /**
@@ -104,8 +103,8 @@ public final class EventStreams {
     }
 
     /** The timeline that the fields of a request name, or 0. */
-    public static int timeline(Fields fields) {
-        return (int) fields.whole("timeline", 1, Timeline.MAX_NUMBER, 0);
+    public static int timeline(Parameters parameters) {
+        return parameters.timeline().intOr(0);
     }
 
     /**

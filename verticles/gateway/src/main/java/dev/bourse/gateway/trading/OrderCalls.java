@@ -1,8 +1,7 @@
 package dev.bourse.gateway.trading;
 
-import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
-import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.CallPriority;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
@@ -16,13 +15,17 @@ import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.order.OrderValues;
 import dev.bourse.gateway.trading.OrderService.Confirmation;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +46,7 @@ final class OrderCalls {
 
     /** Registers the handlers of these calls. */
     void addTo(Calls calls) {
-        calls.put(Call.PLACE_ORDER, request -> execute(place(request, request.body())))
+        calls.put(Call.PLACE_ORDER, request -> execute(place(request, new Body.NewOrder(request.body()))))
                 .put(Call.ORDER_BATCH, this::batch)
                 .put(Call.PREVIEW_ORDER, this::preview)
                 .put(Call.CANCEL_AFTER, this::cancelAfter)
@@ -67,15 +70,16 @@ final class OrderCalls {
     }
 
     private Future<Reply> preview(Request request) {
+        var body = new Body.NewOrder(request.body());
         int account = accounts.trading(request);
-        ListedInstrument instrument = instrument(request.body());
-        return orders.preview(request, account, instrument, values(request, request.body(), instrument))
+        ListedInstrument instrument = instrument(body.symbol());
+        return orders.preview(request, account, instrument, values(request, body, instrument))
                 .map(Reply::ok);
     }
 
     private Future<Reply> cancelAfter(Request request) {
         int account = accounts.trading(request);
-        long seconds = request.body().whole("seconds", 0, Integer.MAX_VALUE);
+        long seconds = new Body.CancelAfter(request.body()).seconds().integer();
         return exchange.execute(exchange.commands().cancelAfter(account, seconds))
                 .map(answer -> {
                     CancelTimerSetDecoder timer = answer.lastOf(CancelTimerSetDecoder::new);
@@ -88,9 +92,9 @@ final class OrderCalls {
         return OrderReader.values(body, request.spot().orElse(SpotTerms.PLAIN).options(), instrument);
     }
 
-    private PreparedCommand<Reply> place(Request request, Fields body) {
+    private PreparedCommand<Reply> place(Request request, Body.NewOrder body) {
         int account = accounts.named(request, body, FirmRight.TRADE);
-        ListedInstrument instrument = instrument(body);
+        ListedInstrument instrument = instrument(body.symbol());
         return orders.place(request, account, instrument, values(request, body, instrument))
                 .then(placed -> created(instrument, placed));
     }
@@ -108,14 +112,14 @@ final class OrderCalls {
                 : fromModel(placed).map(Reply::created);
     }
 
-    private ListedInstrument instrument(Fields fields) {
-        return exchange.model().tradable(fields.text("symbol", 16));
+    private ListedInstrument instrument(Field symbol) {
+        return exchange.model().tradable(symbol.text());
     }
 
     /** The answer comes from the read model, which also has earlier executions of the order. */
-    private PreparedCommand<Reply> replace(Request request, Fields parameters, Fields body) {
+    private PreparedCommand<Reply> replace(Request request, Parameters parameters, Fields body) {
         int account = accounts.named(request, parameters, FirmRight.TRADE);
-        Order order = accounts.order(account, OrderReference.of(parameters, "id"));
+        Order order = accounts.order(account, OrderReference.of(parameters.id()));
         return orders.replace(request, account, order, values(request, body, order.instrument()))
                 .then(replaced -> fromModel(replaced).map(Reply::ok));
     }
@@ -124,13 +128,13 @@ final class OrderCalls {
         return execute(cancel(accounts.named(request, Fields.ABSENT, FirmRight.MANAGE), request.parameters()));
     }
 
-    private PreparedCommand<Reply> cancel(Request request, Fields parameters) {
+    private PreparedCommand<Reply> cancel(Request request, Parameters parameters) {
         return cancel(accounts.named(request, parameters, FirmRight.CANCEL), parameters);
     }
 
     /** Does not wait for the read model, because a cancellation is final. */
-    private PreparedCommand<Reply> cancel(int account, Fields parameters) {
-        return orders.cancel(account, OrderReference.of(parameters, "id")).then(done -> {
+    private PreparedCommand<Reply> cancel(int account, Parameters parameters) {
+        return orders.cancel(account, OrderReference.of(parameters.id())).then(done -> {
             Optional<ListedInstrument> instrument =
                     exchange.model().instrument(done.outcome().instrumentId());
             return instrument.isEmpty()
@@ -143,7 +147,10 @@ final class OrderCalls {
     private Future<Reply> cancelOrders(Request request) {
         int account = accounts.named(request, Fields.ABSENT, FirmRight.CANCEL);
         return cancelAll(exchange.commands()
-                .cancelAll(account, instrument(request.parameters()).id(), OrderReader.sides(request.parameters())));
+                .cancelAll(
+                        account,
+                        instrument(request.parameters().symbol()).id(),
+                        OrderReader.sides(request.parameters())));
     }
 
     private Future<Reply> cancelAll(byte[] command) {
@@ -166,41 +173,43 @@ final class OrderCalls {
 
     /** A batch is one entry of the log. Each command has the result that its single call would have. */
     private Future<Reply> batch(Request request) {
-        List<Fields> commands = request.body().list("commands", ExchangeClient.MAX_TOGETHER, command -> command);
-        if (commands.stream().anyMatch(command -> command.all().size() != 1)) {
-            throw request.body().invalid("commands", "a list with one of place, replace or cancel in each entry");
+        var body = new Body.OrderBatch(request.body());
+        List<Body.BatchCommand> commands = body.commands().list(Body.BatchCommand::new);
+        if (commands.stream().anyMatch(command -> command.asMap().size() != 1)) {
+            throw body.commands().invalid("a list with one of place, replace or cancel in each entry");
         }
         // The call itself was already counted as the first command.
-        boolean cancels = Call.ORDER_BATCH.cancels(request.body().all());
+        boolean cancels = CallPriority.cancels(Call.ORDER_BATCH, body.asMap());
         commands.stream().skip(1).forEach(command -> rateLimiter.admit(request.principal(), cancels));
-        List<Fields> changes = commands.stream()
-                .filter(command -> command.has("replace"))
-                .map(command -> command.fields("replace"))
+        List<Parameters> changes = commands.stream()
+                .filter(command -> command.replace().isPresent())
+                .map(command -> new Parameters(command.replace().fields()))
                 .toList();
         return changes.isEmpty()
                 ? execute(request, commands)
                 : awaitOrders(request, changes).compose(_ -> execute(request, commands));
     }
 
-    private Future<Void> awaitOrders(Request request, List<Fields> changes) {
+    private Future<Void> awaitOrders(Request request, List<Parameters> changes) {
         return orders.awaitOrders(
                 request,
                 changes,
                 change -> accounts.order(
-                        accounts.named(request, change, FirmRight.TRADE), OrderReference.of(change, "id")));
+                        accounts.named(request, change, FirmRight.TRADE), OrderReference.of(change.id())));
     }
 
-    private Future<Reply> execute(Request request, List<Fields> commands) {
+    private Future<Reply> execute(Request request, List<Body.BatchCommand> commands) {
         return CommandBatches.execute(exchange, commands, command -> prepare(request, command), "order");
     }
 
-    private PreparedCommand<Reply> prepare(Request request, Fields command) {
-        if (command.has("replace")) {
-            Fields change = command.fields("replace");
+    /** A replacement or cancellation in a batch contains the parameters of the equivalent single request. */
+    private PreparedCommand<Reply> prepare(Request request, Body.BatchCommand command) {
+        if (command.replace().isPresent()) {
+            var change = new Parameters(command.replace().fields());
             return replace(request, change, change);
         }
-        return command.has("place")
-                ? place(request, command.fields("place"))
-                : cancel(request, command.fields("cancel"));
+        return command.place().isPresent()
+                ? place(request, new Body.NewOrder(command.place().fields()))
+                : cancel(request, new Parameters(command.cancel().fields()));
     }
 }

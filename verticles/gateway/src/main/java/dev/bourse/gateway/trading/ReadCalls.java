@@ -1,6 +1,5 @@
 package dev.bourse.gateway.trading;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
@@ -12,11 +11,13 @@ import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.EventCursor;
 import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -52,7 +53,7 @@ final class ReadCalls {
                 .put(Call.ORDERS, request -> exchange.caughtUp().map(caughtUp -> orders(request)))
                 .put(Call.ACCOUNT_ORDERS, request -> exchange.caughtUp().map(caughtUp -> orders(request)))
                 .put(Call.EXECUTIONS, request -> {
-                    long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+                    long after = request.parameters().after().wholeOr(0);
                     events.requireOnHistory(after, EventStreams.timeline(request.parameters()));
                     int home = request.principal().role() == Role.TRADER ? accounts.home(request.principal()) : 0;
                     return events.reached(home, after).map(caughtUp -> executions(request));
@@ -63,17 +64,18 @@ final class ReadCalls {
 
     private Reply order(Request request) {
         Account account = account(request);
-        Order order = accounts.order(account.id(), OrderReference.of(request.parameters(), "id"));
+        Order order = accounts.order(
+                account.id(), OrderReference.of(request.parameters().id()));
         return Reply.ok(OrderDocuments.order(order));
     }
 
     private Reply orders(Request request) {
-        Fields parameters = request.parameters();
+        Parameters parameters = request.parameters();
         Account account = account(request);
         String symbol = symbol(parameters);
-        OrderFilter filter = parameters.choice("status", List.of(OrderFilter.values()), OrderFilter.OPEN);
-        long after = parameters.whole("after", 0, Long.MAX_VALUE, 0);
-        int limit = parameters.pageLimit();
+        OrderFilter filter = parameters.status().choice(List.of(OrderFilter.values()), OrderFilter.OPEN);
+        long after = parameters.after().wholeOr(0);
+        int limit = Pages.limit(parameters);
         Iterator<Order> orders = filter == OrderFilter.OPEN
                 ? account.openOrders(after).iterator()
                 : account.orders(after).iterator();
@@ -95,19 +97,19 @@ final class ReadCalls {
     }
 
     private Reply executions(Request request) {
-        Fields parameters = request.parameters();
+        Parameters parameters = request.parameters();
         Account account = account(request);
         ExecutionFilter wanted = new ExecutionFilter(
                 symbol(parameters),
-                parameters.whole("orderId", 1, Long.MAX_VALUE, 0),
-                parameters.whole("startTime", 0, Long.MAX_VALUE, 0),
-                parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE));
+                parameters.orderId().whole(1, Long.MAX_VALUE, 0),
+                parameters.startTime().wholeOr(0),
+                parameters.endTime().wholeOr(Long.MAX_VALUE));
         if (wanted.startMicros() >= wanted.endMicros()) {
-            throw parameters.invalid("endTime", "a time after startTime");
+            throw parameters.endTime().invalid("a time after startTime");
         }
-        int limit = parameters.pageLimit();
+        int limit = Pages.limit(parameters);
         EventRing<AccountEvent> ring = account.events();
-        int position = ring.firstAfter(parameters.whole("after", 0, Long.MAX_VALUE, 0));
+        int position = ring.firstAfter(parameters.after().wholeOr(0));
         List<Api.Execution> found = new ArrayList<>();
         long last = 0;
         for (int checked = 0;
@@ -128,13 +130,12 @@ final class ReadCalls {
 
     /** The events that a WebSocket client would get. */
     private Future<Reply> events(Request request) {
-        Fields parameters = request.parameters();
+        Parameters parameters = request.parameters();
         Account account = accounts.read(request.principal(), parameters);
         // The contract has checked it. It is a text in a query, and a boolean on the WebSocket.
-        boolean balances = parameters.has("balances")
-                && parameters.value("balances").toString().equals("true");
-        long after = parameters.whole("after", 0, Long.MAX_VALUE, account.forgotten(balances));
-        int limit = parameters.pageLimit();
+        boolean balances = parameters.balances().optional().orElse("false").equals("true");
+        long after = parameters.after().wholeOr(account.forgotten(balances));
+        int limit = Pages.limit(parameters);
         return events.above(account, after, EventStreams.timeline(parameters), balances)
                 .map(reached -> {
                     EventCursor cursor = new EventCursor(account, after, balances);
@@ -163,9 +164,9 @@ final class ReadCalls {
     }
 
     /** The symbol to filter by, empty for all. An unknown symbol is rejected. */
-    private String symbol(Fields parameters) {
-        return parameters.has("symbol")
-                ? exchange.model().listed(parameters.text("symbol", 16)).symbol()
+    private String symbol(Parameters parameters) {
+        return parameters.symbol().isPresent()
+                ? exchange.model().listed(parameters.symbol().text()).symbol()
                 : "";
     }
 

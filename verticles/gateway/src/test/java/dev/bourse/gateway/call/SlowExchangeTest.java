@@ -3,7 +3,6 @@ package dev.bourse.gateway.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.protocol.Sides;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.gateway.entry.QueryModel;
@@ -11,12 +10,13 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -46,10 +46,10 @@ class SlowExchangeTest {
     @Test
     void aUserGetsAnEighthOfThePlacesAndAnotherOneAtTheSameAddressGetsItsOwn() {
         assertThat(admitted("eve", Call.PLACE_ORDER, Map.of())).isEqualTo(8);
-        assertThat(admitted("eve", Call.PARENTS, Map.of())).isEqualTo(64);
+        assertThat(admitted("eve", Call.PARENT_ORDERS, Map.of())).isEqualTo(64);
 
         assertThat(admitted("ann", Call.WITHDRAW, Map.of())).isEqualTo(8);
-        assertThat(admitted("ann", Call.PARENTS, Map.of())).isEqualTo(64);
+        assertThat(admitted("ann", Call.PARENT_ORDERS, Map.of())).isEqualTo(64);
     }
 
     @Test

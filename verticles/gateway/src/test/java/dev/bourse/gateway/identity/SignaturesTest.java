@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Network;

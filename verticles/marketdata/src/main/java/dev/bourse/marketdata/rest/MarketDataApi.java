@@ -11,6 +11,7 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -62,12 +63,12 @@ public final class MarketDataApi {
 
     private Future<ApiDocument> instruments(Query query) {
         List<InstrumentSnapshot> found =
-                lookup.search(query.request().text("search").orElse(null));
+                lookup.search(query.request().text(Parameters.SEARCH).orElse(null));
         return Future.succeededFuture(new Api.InstrumentPage(Pages.byPosition(
                 "instruments",
                 found.size(),
-                query.whole("after", 0),
-                query.number("limit", 100),
+                query.whole(Parameters.AFTER, 0),
+                query.number(Parameters.LIMIT, 100),
                 at -> MarketDataDocuments.instrument(found.get(at)))));
     }
 
@@ -85,7 +86,7 @@ public final class MarketDataApi {
                             ErrorCode.NO_LONGER_KEPT,
                             "Historical order books are only available by"
                                     + " price level, at /v1/marketdata/orderBook/L2")
-                    .field(query.request().text("startTime").isPresent() ? "startTime" : "endTime")
+                    .field(query.request().text(Parameters.START_TIME).isPresent() ? "startTime" : "endTime")
                     .allowed("absent");
         }
         return history.orders(snapshot.definition(), query.depth());

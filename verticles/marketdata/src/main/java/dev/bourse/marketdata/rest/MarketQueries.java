@@ -21,6 +21,7 @@ import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -154,8 +155,8 @@ public final class MarketQueries {
     }
 
     Future<ApiDocument> trades(InstrumentDefinition of, Query query) {
-        int limit = query.number("limit", 100);
-        long after = query.whole("after", -1);
+        int limit = query.number(Parameters.LIMIT, 100);
+        long after = query.whole(Parameters.AFTER, -1);
         return queryMarket(market -> {
                     TradeRing ring = market(market, of).trades();
                     List<Trade> found = after < 0
@@ -184,8 +185,9 @@ public final class MarketQueries {
     }
 
     Future<ApiDocument> candles(InstrumentDefinition of, Query query) {
-        Period period = Period.ofSeconds(query.number("resolution", 60)).orElseThrow();
-        int limit = query.number("limit", 500);
+        Period period =
+                Period.ofSeconds(query.number(Parameters.RESOLUTION, 60)).orElseThrow();
+        int limit = query.number(Parameters.LIMIT, 500);
         return queryMarket(market -> {
                     InstrumentMarket instrument = market(market, of);
                     CandleRing ring = instrument.candles().ring(period);

@@ -3,6 +3,7 @@ package dev.bourse.marketdata.rest;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Parameters;
 
 /** The parameters of a request that conforms to the OpenAPI contract, with checks that the contract cannot express. */
 record Query(ApiRequest request) {
@@ -20,15 +21,15 @@ record Query(ApiRequest request) {
     }
 
     String symbol() {
-        return request.required("symbol");
+        return request.required(Parameters.SYMBOL);
     }
 
     int depth() {
-        return number("depth", Entitlements.PUBLIC_DEPTH);
+        return number(Parameters.DEPTH, Entitlements.PUBLIC_DEPTH);
     }
 
     int books() {
-        return number("limit", 100);
+        return number(Parameters.LIMIT, 100);
     }
 
     /**
@@ -47,15 +48,16 @@ record Query(ApiRequest request) {
 
     /** Whether the request asks for past data. */
     boolean isHistorical() {
-        return request.text("startTime").isPresent() || request.text("endTime").isPresent();
+        return request.text(Parameters.START_TIME).isPresent()
+                || request.text(Parameters.END_TIME).isPresent();
     }
 
     long from() {
-        return whole("startTime", 0);
+        return whole(Parameters.START_TIME, 0);
     }
 
     long to() {
-        return whole("endTime", Long.MAX_VALUE);
+        return whole(Parameters.END_TIME, Long.MAX_VALUE);
     }
 
     int number(String name, int fallback) {

@@ -8,6 +8,7 @@ import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.reporting.live.Replica;
 import dev.bourse.reporting.live.ReplicaAsset;
 import dev.bourse.reporting.live.RiskRow;
@@ -62,7 +63,7 @@ public final class LiveReports {
     }
 
     private static Api.AccountRisks accountsByRisk(Replica replica, ApiRequest request) {
-        ReplicaAsset asset = request.text("asset")
+        ReplicaAsset asset = request.text(Parameters.ASSET)
                 .map(symbol -> replica.asset(symbol)
                         .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ASSET, "There is no asset '" + symbol + "'")
                                 .field("asset")))
@@ -70,7 +71,7 @@ public final class LiveReports {
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ASSET, "No instrument is listed yet"));
         return new Api.AccountRisks()
                 .asset(asset.symbol())
-                .accounts(replica.topByRisk(asset, request.number("limit", 20)).stream()
+                .accounts(replica.topByRisk(asset, request.number(Parameters.LIMIT, 20)).stream()
                         .map(row -> document(row, asset))
                         .toList())
                 .sequence(replica.number())
@@ -79,11 +80,11 @@ public final class LiveReports {
     }
 
     private static Api.Turnovers turnover(Replica replica, ApiRequest request) {
-        boolean day = request.text("period").orElse("day").equals("day");
+        boolean day = request.text(Parameters.PERIOD).orElse("day").equals("day");
         return new Api.Turnovers()
                 .period(day ? "day" : "all")
                 .instruments(replica.turnover(day).stream()
-                        .limit(request.number("limit", 100))
+                        .limit(request.number(Parameters.LIMIT, 100))
                         .map(LiveReports::document)
                         .toList())
                 .sequence(replica.number())

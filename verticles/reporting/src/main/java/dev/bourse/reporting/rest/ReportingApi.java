@@ -14,6 +14,7 @@ import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class ReportingApi {
         return Contract.read(vertx, GROUP).map(contract -> {
             Operations operations = new Operations(contract);
             Map<String, Operations.Handler> inMemory = live.handlers();
-            inMemory.forEach((operation, handler) -> operations.put(operation, forStaff(handler)));
+            inMemory.forEach(operations::put);
             stored.ifPresent(reports -> reports.addTo(operations, this));
             Function<String, FairPool> pools = operation -> inMemory.containsKey(operation) ? inReplica : inDatabase;
             return ContractRouter.create(vertx, contract, admission.guard(contract, pools, (operation, context) -> {
@@ -64,6 +65,7 @@ public final class ReportingApi {
                     throw Problem.of(
                             ErrorCode.NOT_CONFIGURED, "This process has no database and only serves /v1/reports/live");
                 }
+                contract.authorize(operation, role(context.request().getHeader(HttpHeaders.AUTHORIZATION)));
                 return operations.answer(operation, context);
             }));
         });
@@ -72,19 +74,5 @@ public final class ReportingApi {
     /** The caller's role. Throws a {@link Problem} without a valid access token. */
     Role role(@Nullable String authorization) {
         return admission.authenticate(authorization).role();
-    }
-
-    /** Allows a call for operators and auditors only. */
-    Operations.Handler forStaff(Operations.Handler handler) {
-        return request -> {
-            Role role = role(request.authorization());
-            if (role != Role.OPERATOR && role != Role.AUDITOR) {
-                throw Problem.of(
-                        ErrorCode.NOT_ALLOWED,
-                        "The " + role.wireName()
-                                + " role cannot use this endpoint, which requires operator or auditor");
-            }
-            return handler.answer(request);
-        };
     }
 }

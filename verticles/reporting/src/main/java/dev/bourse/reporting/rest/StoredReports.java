@@ -9,6 +9,7 @@ import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.reporting.query.Filter;
 import dev.bourse.reporting.query.JournalReport;
 import dev.bourse.reporting.query.Reconciliation;
@@ -53,15 +54,15 @@ public final class StoredReports {
     /** Adds the handlers of the stored reports. */
     void addTo(Operations operations, ReportingApi api) {
         operations
-                .put("tradeHistory", forAll(api, this::trades))
-                .put("orderHistory", forAll(api, this::orders))
-                .put("customerReport", forAll(api, this::customers))
-                .put("taxReport", forAll(api, this::tax))
-                .put("journalReport", forAll(api, this::journal))
-                .put("settlementReport", forAll(api, this::settlement))
-                .put("bestExecutionReport", forAll(api, this::bestExecution))
-                .put("complianceReport", forStaff(api, this::compliance))
-                .put("reconciliationReport", forStaff(api, this::reconcile));
+                .put("tradeHistory", byAccount(api, this::trades))
+                .put("orderHistory", byAccount(api, this::orders))
+                .put("customerReport", byAccount(api, this::customers))
+                .put("taxReport", byAccount(api, this::tax))
+                .put("journalReport", byAccount(api, this::journal))
+                .put("settlementReport", byAccount(api, this::settlement))
+                .put("bestExecutionReport", byAccount(api, this::bestExecution))
+                .put("complianceReport", marketWide(this::compliance))
+                .put("reconciliationReport", marketWide(this::reconcile));
     }
 
     /** A problem is passed on as the answer. All other failures come from the database. */
@@ -73,15 +74,15 @@ public final class StoredReports {
                                 .retryAfter(1));
     }
 
-    private static Operations.Handler forStaff(ReportingApi api, Report report) {
-        return api.forStaff(
-                request -> report.answer(request, OptionalInt.empty()).recover(StoredReports::unavailable));
+    private static Operations.Handler marketWide(Report report) {
+        return request -> report.answer(request, OptionalInt.empty()).recover(StoredReports::unavailable);
     }
 
-    private Operations.Handler forAll(ReportingApi api, Report report) {
+    private Operations.Handler byAccount(ReportingApi api, Report report) {
         return request -> {
-            OptionalInt wanted =
-                    request.text("account").stream().mapToInt(Integer::parseInt).findFirst();
+            OptionalInt wanted = request.text(Parameters.ACCOUNT).stream()
+                    .mapToInt(Integer::parseInt)
+                    .findFirst();
             Future<OptionalInt> allowed = api.role(request.authorization()) == Role.TRADER
                     ? accounts.account(String.valueOf(request.authorization()), wanted)
                             .map(found -> OptionalInt.of(found.getInteger("account")))
@@ -151,14 +152,15 @@ public final class StoredReports {
     private Future<Reply> compliance(ApiRequest request, OptionalInt account) {
         return reports.position()
                 .compose(position -> filter(request, account, Math.max(0, position.time() - DAY_MICROS), PAGE))
-                .compose(filter -> reports.compliance(request.text("check").orElse("all"), filter))
+                .compose(filter ->
+                        reports.compliance(request.text(Parameters.CHECK).orElse("all"), filter))
                 .compose(table -> reply(request, table, new Api.ComplianceReport()));
     }
 
     private Future<Reply> settlement(ApiRequest request, OptionalInt account) {
         LocalDate date;
         try {
-            date = LocalDate.parse(request.required("date"));
+            date = LocalDate.parse(request.required(Parameters.DATE));
         } catch (DateTimeException noDate) {
             throw Problem.of(ErrorCode.INVALID_PARAMETER, "The date does not exist")
                     .field("date")
@@ -168,7 +170,7 @@ public final class StoredReports {
     }
 
     private Future<Reply> reconcile(ApiRequest request, OptionalInt account) {
-        boolean all = request.text("all").orElse("false").equals("true");
+        boolean all = request.text(Parameters.ALL).orElse("false").equals("true");
         return reconciliation
                 .compare(all, MAX_ROWS)
                 .compose(result -> reply(
@@ -187,17 +189,17 @@ public final class StoredReports {
      * @param limit the maximum number of rows if the request has none
      */
     private Future<Filter> filter(ApiRequest request, OptionalInt account, long start, int limit) {
-        Optional<Filter.Key> before = request.text("after").map(Filter.Key::parse);
-        Future<OptionalInt> instrument = request.text("symbol")
+        Optional<Filter.Key> before = request.text(Parameters.AFTER).map(Filter.Key::parse);
+        Future<OptionalInt> instrument = request.text(Parameters.SYMBOL)
                 .map(symbol -> reports.instrument(symbol).map(OptionalInt::of))
                 .orElse(Future.succeededFuture(OptionalInt.empty()));
         return instrument.map(known -> new Filter(
                 account,
                 known,
-                request.whole("startTime", start),
-                Math.min(request.whole("endTime", Filter.NO_END), Filter.NO_END),
+                request.whole(Parameters.START_TIME, start),
+                Math.min(request.whole(Parameters.END_TIME, Filter.NO_END), Filter.NO_END),
                 before,
-                request.number("limit", limit)));
+                request.number(Parameters.LIMIT, limit)));
     }
 
     /** The key of the next page, or null unless this one is full. */
@@ -207,7 +209,7 @@ public final class StoredReports {
 
     /** @param report its own fields. Those that all reports have are added here */
     private Future<Reply> reply(ApiRequest request, Table table, ApiDocument report) {
-        if (request.text("format").orElse("json").equals("csv")) {
+        if (request.text(Parameters.FORMAT).orElse("json").equals("csv")) {
             return Future.succeededFuture(Reply.csv(table.csv()));
         }
         return reports.position()

@@ -1,6 +1,5 @@
 package dev.bourse.sandbox.control;
 
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.market.calendar.Durations;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
@@ -9,6 +8,7 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import io.vertx.core.Context;
@@ -65,7 +65,7 @@ public final class ControlCalls {
         change(
                 "reset",
                 body -> body.has("seed")
-                        ? sandbox.reset(body.whole("seed", Long.MIN_VALUE, Long.MAX_VALUE))
+                        ? sandbox.reset(body.get("seed").whole(Long.MIN_VALUE, Long.MAX_VALUE))
                         : sandbox.reset());
         drive("pause", (market, body) -> market.pause());
         drive("resume", (market, body) -> market.resume());
@@ -150,9 +150,8 @@ public final class ControlCalls {
         return sandbox.traders().stream()
                 .filter(trader -> trader.name().equals(text(body, "trader")))
                 .findFirst()
-                .orElseThrow(() -> body.invalid(
-                        "trader",
-                        "one of "
+                .orElseThrow(() -> body.get("trader")
+                        .invalid("one of "
                                 + sandbox.traders().stream()
                                         .map(SandboxTrader::name)
                                         .toList()));
@@ -160,7 +159,7 @@ public final class ControlCalls {
 
     /** The contract has checked the form of this and the following values. */
     private static String text(Fields body, String name) {
-        return body.value(name).toString();
+        return body.get(name).string();
     }
 
     private static Optional<BigDecimal> decimal(Fields body, String name) {
@@ -173,7 +172,7 @@ public final class ControlCalls {
         }
         Duration duration = Durations.parse(text(body, "duration"));
         if (duration.compareTo(LONGEST) > 0) {
-            throw body.invalid("duration", "at most 24h");
+            throw body.get("duration").invalid("at most 24h");
         }
         return Optional.of(duration);
     }

@@ -19,6 +19,10 @@ import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.platform.time.OnDemandTimer;
@@ -29,7 +33,6 @@ import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -121,8 +124,8 @@ public final class ChatService {
         String user = caller.user();
         // An unverified user must not become a member, because the name can expire and go to somebody else.
         Future<?> entering = caller.verified() ? chat.enter(user) : Future.succeededFuture();
-        return entering.compose(
-                        entered -> changeOf(user, request.text("version").orElse("")))
+        return entering.compose(entered ->
+                        changeOf(user, request.text(Parameters.VERSION).orElse("")))
                 .map(changed -> new Api.ChatRooms()
                         .version(version(user))
                         .rooms(chat.roomsOf(user).stream()
@@ -131,7 +134,7 @@ public final class ChatService {
     }
 
     private Future<ApiDocument> messages(AccessToken caller, ApiRequest request) {
-        return chat.read(request.required("room"), caller.user(), request.whole("after", 0))
+        return chat.read(request.required(Parameters.ROOM), caller.user(), request.whole(Parameters.AFTER, 0))
                 .map(found -> new Api.ChatMessages()
                         .messages(found.stream().map(ChatMessage::toJson).toList()));
     }
@@ -142,7 +145,8 @@ public final class ChatService {
                     ErrorCode.NOT_ALLOWED,
                     "Private rooms need a verified account. If yours was just verified, try again in a few minutes");
         }
-        return chat.create(UUID.randomUUID().toString(), field(request, "name"), caller.user())
+        var body = new Body.NewChatRoom(Fields.of(request.body()));
+        return chat.create(UUID.randomUUID().toString(), wellFormed(body.name()), caller.user())
                 .map(ChatService::toJson);
     }
 
@@ -150,20 +154,21 @@ public final class ChatService {
         if (!caller.verified()) {
             textsOfUnverified.admit("all", clock.monotonicNanos(), request.quota());
         }
+        var body = new Body.NewChatMessage(Fields.of(request.body()));
         var text = new ChatMessage.Content(
-                caller.user(), ChatMessage.Kind.TEXT, field(request, "id"), field(request, "text"));
-        return chat.send(request.required("room"), text)
+                caller.user(), ChatMessage.Kind.TEXT, wellFormed(body.id()), wellFormed(body.text()));
+        return chat.send(request.required(Parameters.ROOM), text)
                 .<ApiDocument>map(ChatMessage::toJson)
                 .onSuccess(stored -> sent.increment());
     }
 
     private Future<ApiDocument> add(AccessToken caller, ApiRequest request) {
-        return chat.add(request.required("room"), request.required("user"), caller.user())
+        return chat.add(request.required(Parameters.ROOM), request.required(Parameters.USER), caller.user())
                 .map(ChatService::toJson);
     }
 
     private Future<ApiDocument> remove(AccessToken caller, ApiRequest request) {
-        return chat.remove(request.required("room"), request.required("user"), caller.user())
+        return chat.remove(request.required(Parameters.ROOM), request.required(Parameters.USER), caller.user())
                 .map(ChatService::toJson);
     }
 
@@ -234,9 +239,8 @@ public final class ChatService {
     }
 
     /** The cache stores UTF-8, so an unpaired surrogate would be read back as a different text. */
-    private static String field(ApiRequest request, String name) {
-        String text = String.valueOf(Objects.requireNonNull(request.body()).get(name));
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    private static String wellFormed(Field field) {
+        return new String(field.string().getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
     private static Api.ChatRoom toJson(RoomQueue queue) {

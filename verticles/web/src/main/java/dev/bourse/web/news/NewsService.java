@@ -11,6 +11,7 @@ import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -90,7 +91,9 @@ public final class NewsService {
     /** Answers {@code listNews}. */
     public Future<JsonObject> list(ApiRequest request) {
         List<NewsItem> items = index.newest(
-                request.text("symbol"), request.whole("endTime", Long.MAX_VALUE), request.number("limit", 100));
+                request.text(Parameters.SYMBOL),
+                request.whole(Parameters.END_TIME, Long.MAX_VALUE),
+                request.number(Parameters.LIMIT, 100));
         return Future.succeededFuture(new Api.News()
                 .items(items.stream().map(NewsItem::toJson).toList())
                 .json());

@@ -21,6 +21,9 @@ import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.market.InstrumentTable;
@@ -50,7 +53,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -161,10 +163,11 @@ public final class AnalysisApi {
                     .put("sendNews", answering(news::accept))
                     .put(
                             "explainSignal",
-                            answering(request -> explanations.explain(instrument(request.required("symbol")), request)))
+                            answering(request ->
+                                    explanations.explain(instrument(request.required(Parameters.SYMBOL)), request)))
                     .put("listEngines", answering(request -> engineIds()))
-                    .put("getEngine", answering(request -> engine(request.required("engine"))))
-                    .put("engineScorecard", answering(request -> scorecard(request.required("engine"))))
+                    .put("getEngine", answering(request -> engine(request.required(Parameters.ENGINE))))
+                    .put("engineScorecard", answering(request -> scorecard(request.required(Parameters.ENGINE))))
                     .put("signals", answering(request -> signals(vertx, stream.signals(), request)));
             chat.addTo(operations);
             Router router = Router.router(vertx);
@@ -270,7 +273,7 @@ public final class AnalysisApi {
     }
 
     private Future<JsonObject> instruments(ApiRequest request) {
-        String search = request.text("search").orElse("");
+        String search = request.text(Parameters.SEARCH).orElse("");
         SortedRows sortedRows = sortedRowsCache.acquire(new RowQuery(search, Sort.SYMBOL, false), 0);
         try {
             InstrumentTable instruments = market.instruments();
@@ -313,7 +316,7 @@ public final class AnalysisApi {
     }
 
     private Future<JsonObject> state(ApiRequest request) {
-        Instrument instrument = instrument(request.required("symbol"));
+        Instrument instrument = instrument(request.required(Parameters.SYMBOL));
         Future<JsonObject> state = owners.state(instrument.id());
         Future<List<Signal>> newest = owners.signals(instrument.id(), Optional.empty(), true, SIGNALS_OF_STATE)
                 .map(batch -> newestOfEachEngine(batch.signals()));
@@ -327,17 +330,18 @@ public final class AnalysisApi {
     }
 
     private Future<JsonObject> candles(Vertx vertx, ApiRequest request) {
-        Instrument instrument = instrument(request.required("symbol"));
-        BarSize period = parameter(request, "period", BarSize::parse)
-                .orElseGet(() -> BarSize.parse(Period.ofSeconds(request.number("resolution", 60))
+        Instrument instrument = instrument(request.required(Parameters.SYMBOL));
+        BarSize period = parameter(request, Parameters.PERIOD, BarSize::parse)
+                .orElseGet(() -> BarSize.parse(Period.ofSeconds(request.number(Parameters.RESOLUTION, 60))
                         .orElseThrow()
                         .wireName()));
         List<Indicator> indicators =
-                parameter(request, "indicators", Indicator::parseAll).orElse(List.of());
-        int limit = request.number("limit", 300);
+                parameter(request, Parameters.INDICATORS, Indicator::parseAll).orElse(List.of());
+        int limit = request.number(Parameters.LIMIT, 300);
         int needed = limit + (indicators.isEmpty() ? 0 : Indicator.WARM_UP_BARS);
-        long end = request.whole("endTime", BarLookup.NOW);
-        boolean invents = request.text("simulated").map(Boolean::parseBoolean).orElse(false);
+        long end = request.whole(Parameters.END_TIME, BarLookup.NOW);
+        boolean invents =
+                request.text(Parameters.SIMULATED).map(Boolean::parseBoolean).orElse(false);
         long endOfLead = BarLookup.endOfLead(simulation.get());
         return new BarLookup(vertx, owners, history, simulation.get(), invents)
                 .before(instrument, period, needed, end)
@@ -357,8 +361,8 @@ public final class AnalysisApi {
     }
 
     private Future<JsonObject> books(ApiRequest request) {
-        Instrument instrument = instrument(request.required("symbol"));
-        return owners.venueBooks(instrument.id(), request.number("depth", 20))
+        Instrument instrument = instrument(request.required(Parameters.SYMBOL));
+        return owners.venueBooks(instrument.id(), request.number(Parameters.DEPTH, 20))
                 .map(books -> new Api.VenueBooks()
                         .symbol(instrument.symbol())
                         .books(books)
@@ -367,8 +371,9 @@ public final class AnalysisApi {
 
     private static Future<JsonObject> check(Checks checks, ApiRequest request, Party caller) {
         List<Api.MarketCondition> conditions = new ArrayList<>();
-        for (Object sent : (List<?>)
-                Objects.requireNonNull(Objects.requireNonNull(request.body()).get("conditions"))) {
+        for (Object sent : (List<?>) new Body.MarketConditions(Fields.of(request.body()))
+                .conditions()
+                .value()) {
             JsonObject condition = new JsonObject();
             ((Map<?, ?>) sent)
                     .forEach((name, value) -> condition.put(
@@ -396,14 +401,15 @@ public final class AnalysisApi {
     }
 
     private Future<JsonObject> signals(Vertx vertx, RetainedSignals retained, ApiRequest request) {
-        Optional<String> symbol = request.text("symbol");
-        Optional<String> engine = request.text("engine");
-        int limit = request.number("limit", 100);
-        boolean neutral = request.text("neutral").map(Boolean::parseBoolean).orElse(true);
+        Optional<String> symbol = request.text(Parameters.SYMBOL);
+        Optional<String> engine = request.text(Parameters.ENGINE);
+        int limit = request.number(Parameters.LIMIT, 100);
+        boolean neutral =
+                request.text(Parameters.NEUTRAL).map(Boolean::parseBoolean).orElse(true);
         SignalRequest wanted = new SignalRequest(symbol, engine, limit).withNeutral(neutral);
-        if (request.text("after").isPresent()) {
+        if (request.text(Parameters.AFTER).isPresent()) {
             return vertx.executeBlocking(
-                    () -> retained.page(request.required("after"), wanted::matches, limit)
+                    () -> retained.page(request.required(Parameters.AFTER), wanted::matches, limit)
                             .json(),
                     false);
         }

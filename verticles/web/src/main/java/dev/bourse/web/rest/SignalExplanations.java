@@ -7,6 +7,7 @@ import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.ExplanationDocument;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
 import io.vertx.core.Future;
@@ -30,11 +31,12 @@ final class SignalExplanations {
 
     Future<JsonObject> explain(Instrument instrument, ApiRequest call) {
         Signal.Cause cause = new Signal.Cause(
-                Long.parseLong(call.required("sequence")), Long.parseLong(call.required("time")) / 1_000);
+                Long.parseLong(call.required(Parameters.SEQUENCE)),
+                Long.parseLong(call.required(Parameters.TIME)) / 1_000);
         // A tick and a bar close in the same millisecond can each cause a signal.
-        SignalRequest request =
-                new SignalRequest(Optional.of(instrument.symbol()), call.text("engine"), Optional.of(cause), 2);
-        Optional<String> signalClass = call.text("class");
+        SignalRequest request = new SignalRequest(
+                Optional.of(instrument.symbol()), call.text(Parameters.ENGINE), Optional.of(cause), 2);
+        Optional<String> signalClass = call.text(Parameters.CLASS);
 
         return owners.explanation(instrument.id(), request, signalClass)
                 .compose(found -> found.map(Future::succeededFuture).orElseGet(() -> recorded(request, signalClass)));

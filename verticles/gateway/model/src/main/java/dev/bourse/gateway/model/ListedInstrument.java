@@ -17,6 +17,7 @@ import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.exchange.state.IndexState;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.platform.request.Field;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -269,7 +270,7 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
     @Override
     public void requireOnGrid(String field, @Nullable Object price) {
         if (price != null && !grid.allowsEveryTick()) {
-            new Step(tickSizes().at(Step.number(field, price))).count(field, price);
+            new Step(tickSizes().at(Field.decimal(field, price))).count(field, price);
         }
     }
 

@@ -2,9 +2,9 @@ package dev.bourse.gateway.model;
 
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Field;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.regex.Pattern;
 
 /**
  * The step of decimal numbers: the tick of prices, the lot of quantities, or the smallest unit of amounts. Conversions
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param size above 0
  */
 public record Step(BigDecimal size) {
-    private static final Pattern PLAIN = Pattern.compile("\\d{1,20}(\\.\\d{1,20})?");
+
     private static final BigDecimal MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
     /**
@@ -22,7 +22,7 @@ public record Step(BigDecimal size) {
      * @param value a text of plain digits, or an exact number
      */
     public long count(String field, Object value) {
-        BigDecimal number = number(field, value);
+        BigDecimal number = Field.decimal(field, value);
         if (number.signum() >= 0 && number.scale() <= size.scale() && isSmall(number) && isSmall(size)) {
             // The usual case, without the slow division of BigDecimal.
             long units = number.movePointRight(size.scale()).longValueExact();
@@ -39,6 +39,23 @@ public record Step(BigDecimal size) {
                     .field(field);
         }
         return parts[0].longValueExact();
+    }
+
+    /** Converts a required field to a number of steps. */
+    public long count(Field field) {
+        return count(field.name(), field.value());
+    }
+
+    /** A decimal number above 0 as a number of steps, or {@code fallback} if the field is absent. */
+    public long positiveCount(Field field, long fallback) {
+        if (!field.isPresent()) {
+            return fallback;
+        }
+        long count = count(field);
+        if (count == 0) {
+            throw field.invalid("a multiple of " + this + " above 0");
+        }
+        return count;
     }
 
     /** Whether a number fits into a long, in units of the last digit of the step. */
@@ -61,20 +78,5 @@ public record Step(BigDecimal size) {
     @Override
     public String toString() {
         return size.toPlainString();
-    }
-
-    /** Reads a decimal number with at most 20 digits before the point and 20 after it. */
-    public static BigDecimal number(String field, Object value) {
-        if (value instanceof String text && PLAIN.matcher(text).matches()) {
-            return new BigDecimal(text);
-        }
-        // A number with an exponent of millions is short to send and slow to calculate with.
-        if (value instanceof BigDecimal number && Math.abs((long) number.scale()) <= 20 && number.precision() <= 40) {
-            return number;
-        }
-        throw Problem.of(
-                        ErrorCode.INVALID_FIELD,
-                        field + " is not a decimal number with at most 20 digits before the point and 20 after it")
-                .field(field);
     }
 }

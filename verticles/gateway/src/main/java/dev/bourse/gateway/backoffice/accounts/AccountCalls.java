@@ -3,7 +3,6 @@ package dev.bourse.gateway.backoffice.accounts;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.backoffice.users.UserChanges;
 import dev.bourse.gateway.call.AccountAccess;
@@ -20,7 +19,6 @@ import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Limits;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.PartialUpdate;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;
@@ -30,6 +28,9 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.List;
@@ -38,7 +39,6 @@ import java.util.Set;
 
 /** Opens, verifies, limits and closes accounts. */
 final class AccountCalls {
-    private static final int MAX_DOCUMENTS = 10;
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
 
     private static final List<Kyc> DECISIONS = List.of(Kyc.VERIFIED, Kyc.REJECTED, Kyc.SUSPENDED);
@@ -95,9 +95,10 @@ final class AccountCalls {
     }
 
     private Future<Reply> open(Request request) {
+        var body = new Body.NewAccount(request.body());
         Application application = new Application(
-                Payees.line(request.body(), "legalName", IdentityChecks.MAX_NAME_LENGTH),
-                request.body().list("documents", MAX_DOCUMENTS, AccountCalls::document));
+                Payees.line(body.legalName()),
+                body.documents().list(item -> document(new Body.IdentityDocument(item))));
         User user = users.user(request.principal().user()).orElseThrow();
         if (user.membership().isPresent()) {
             throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "Firm members must use the firm's accounts");
@@ -193,8 +194,8 @@ final class AccountCalls {
     }
 
     private Reply verifications(Request request) {
-        long limit = request.parameters().whole("limit", 1, 1_000, 100);
-        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+        long limit = Pages.limit(request.parameters());
+        long after = request.parameters().after().wholeOr(0);
         Set<Account> pending = exchange.model().pending();
         List<Account> waiting = pending.stream().limit(after + limit).toList();
         return Reply.ok(
@@ -220,11 +221,11 @@ final class AccountCalls {
     }
 
     private Future<Reply> verify(Request request) {
-        int id = (int) request.parameters().whole("account", 1, MAX_ACCOUNT);
-        Fields body = request.body();
-        Kyc decision = body.choice("decision", DECISIONS);
+        int id = (int) request.parameters().account().whole(1, MAX_ACCOUNT);
+        var body = new Body.Decision(request.body());
+        Kyc decision = body.decision().choice(DECISIONS);
         Optional<String> check =
-                body.has("check") ? Optional.of(body.text("check", IdentityChecks.MAX_ID_LENGTH)) : Optional.empty();
+                body.check().isPresent() ? Optional.of(body.check().text()) : Optional.empty();
         return checks.decide(accounts.account(id), decision, check, request)
                 .map(decided -> Reply.ok(payees.named(Documents.account(accounts.account(id), exchange.model()), id)));
     }
@@ -232,24 +233,24 @@ final class AccountCalls {
     private Future<Reply> killSwitch(Request request) {
         int account = accounts.account(accounts.named(request, Fields.ABSENT, FirmRight.LIMIT))
                 .id();
-        Fields body = request.body();
-        if (!body.flag("engaged") && request.principal().role() != Role.OPERATOR) {
+        var body = new Body.KillSwitch(request.body());
+        if (!body.engaged().flag() && request.principal().role() != Role.OPERATOR) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can release a kill switch")
                     .field("engaged");
         }
         return exchange.reply(
-                exchange.commands().kill(account, body.flag("engaged")),
+                exchange.commands().kill(account, body.engaged().flag()),
                 answer -> Reply.ok(Documents.account(accounts.account(account), exchange.model())));
     }
 
-    private static KycDocument document(Fields fields) {
+    private static KycDocument document(Body.IdentityDocument fields) {
         return new KycDocument(
-                Fields.wireName(fields.choice("type", List.of(DocumentType.values()))),
-                fields.text("country", 2),
-                fields.text("expires", 10, ""),
-                fields.text("fileName", 200),
-                fields.whole("bytes", 1, 100_000_000),
-                fields.text("sha256", 64));
+                Fields.wireName(fields.type().choice(List.of(DocumentType.values()))),
+                fields.country().text(2),
+                fields.expires().text(10, ""),
+                fields.fileName().text(),
+                fields.bytes().whole(1, 100_000_000),
+                fields.sha256().text(64));
     }
 
     private Reply read(Request request) {
@@ -273,14 +274,14 @@ final class AccountCalls {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can set a firm's limits")
                     .field("account");
         }
-        Fields body = request.body().notEmpty();
+        var body = new Body.AccountLimits(request.body().notEmpty());
         Limits limits = new Limits(
-                PartialUpdate.limit(body, "maxOpenOrders", Integer.MAX_VALUE),
-                PartialUpdate.limit(body, "maxOrdersPerSecond", Integer.MAX_VALUE),
-                PartialUpdate.limit(body, "maxOrderLots", Long.MAX_VALUE),
-                PartialUpdate.limit(body, "maxOrderUnits", Long.MAX_VALUE),
-                PartialUpdate.limit(body, "maxPositionLots", Long.MAX_VALUE),
-                PartialUpdate.limit(body, "maxDayLots", Long.MAX_VALUE));
+                PartialUpdate.limit(body.maxOpenOrders(), Integer.MAX_VALUE),
+                PartialUpdate.limit(body.maxOrdersPerSecond(), Integer.MAX_VALUE),
+                PartialUpdate.limit(body.maxOrderLots(), Long.MAX_VALUE),
+                PartialUpdate.limit(body.maxOrderUnits(), Long.MAX_VALUE),
+                PartialUpdate.limit(body.maxPositionLots(), Long.MAX_VALUE),
+                PartialUpdate.limit(body.maxDayLots(), Long.MAX_VALUE));
         int firm = request.principal().role() == Role.OPERATOR ? 0 : accounts.home(request.principal());
         return exchange.change(
                 exchange.commands().setLimits(account, firm, limits),

@@ -1,7 +1,6 @@
 package dev.bourse.gateway.backoffice.accounts;
 
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.users.InternalUsers;
 import dev.bourse.gateway.backoffice.users.UserChanges;
 import dev.bourse.gateway.call.AccountAccess;
@@ -13,13 +12,15 @@ import dev.bourse.gateway.identity.AccountClaim;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.Account;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -27,7 +28,6 @@ import java.util.List;
 
 /** Reconnects accounts to their owners after the database has lost the users. */
 final class AttachmentCalls {
-    private static final int MAX_USER_LENGTH = 64;
 
     private final FeatureContext gateway;
     private final ExchangeService exchange;
@@ -48,8 +48,8 @@ final class AttachmentCalls {
     }
 
     private Reply list(Request request) {
-        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
-        int limit = request.parameters().pageLimit();
+        long after = request.parameters().after().wholeOr(0);
+        int limit = Pages.limit(request.parameters());
         List<Api.Account> found = gateway.accounts()
                 .withoutUser()
                 .filter(account -> account.id() > after)
@@ -63,10 +63,11 @@ final class AttachmentCalls {
 
     /** The database allows one user for each account, so the second of two concurrent calls fails. */
     private Future<Reply> attach(Request request) {
-        Account account = gateway.accounts().account(AccountAccess.number(request.body(), "account"));
-        String legalName = Payees.line(request.body(), "legalName", IdentityChecks.MAX_NAME_LENGTH);
+        var body = new Body.Attachment(request.body());
+        Account account = gateway.accounts().account(AccountAccess.number(body.account()));
+        String legalName = Payees.line(body.legalName());
         if (!AccountAccess.isPersonal(account)) {
-            throw request.body().invalid("account", "an open account that belongs to neither a firm nor the exchange");
+            throw body.account().invalid("an open account that belongs to neither a firm nor the exchange");
         }
         return changes.change(user(request), newest -> {
                     checkFree(newest, account, legalName);
@@ -130,6 +131,6 @@ final class AttachmentCalls {
     }
 
     private static String user(Request request) {
-        return request.parameters().text("user", MAX_USER_LENGTH);
+        return request.parameters().user().text();
     }
 }

@@ -3,7 +3,6 @@ package dev.bourse.gateway.backoffice.accounts;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.backoffice.store.DestinationStore;
 import dev.bourse.gateway.backoffice.store.DestinationStore.Destination;
@@ -11,13 +10,15 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.Account;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.util.List;
@@ -29,7 +30,6 @@ import java.util.regex.Pattern;
  * its owner.
  */
 final class DestinationCalls {
-    private static final int MAX_TEXT_LENGTH = 100;
     private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d{2}[A-Z0-9]{11,30}");
 
     private final FeatureContext gateway;
@@ -51,7 +51,7 @@ final class DestinationCalls {
 
     private Future<Reply> list(Request request) {
         boolean ofExchange = request.principal().role() != Role.TRADER
-                && request.parameters().whole("account", 0, Integer.MAX_VALUE, 0) == 0;
+                && request.parameters().account().intOr(0) == 0;
         int account = ofExchange
                 ? Accounts.EXCHANGE
                 : gateway.accounts()
@@ -68,7 +68,7 @@ final class DestinationCalls {
         if (account != Accounts.EXCHANGE) {
             requireVerified(gateway.accounts().account(account));
         }
-        Destination added = read(request.body(), account);
+        Destination added = read(new Body.NewDestination(request.body()), account);
         return store.ofAccount(account)
                 .compose(all -> all.stream()
                         .filter(known -> terms(known).equals(terms(added)))
@@ -83,7 +83,7 @@ final class DestinationCalls {
     }
 
     private Future<Reply> remove(Request request) {
-        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        long id = request.parameters().id().positive();
         return store.remove(owner(request), id).map(known -> {
             if (!known) {
                 throw Payees.unknown(id, "id");
@@ -97,7 +97,7 @@ final class DestinationCalls {
         if (request.principal().role() == Role.TRADER) {
             return gateway.accounts().named(request, Fields.ABSENT, FirmRight.TRANSFER);
         }
-        if (request.parameters().whole("account", 0, Integer.MAX_VALUE, 0) != Accounts.EXCHANGE) {
+        if (request.parameters().account().intOr(0) != Accounts.EXCHANGE) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "Operators can only change the destinations of account 0")
                     .field("account");
         }
@@ -114,22 +114,22 @@ final class DestinationCalls {
         }
     }
 
-    private Destination read(Fields body, int account) {
-        String type = body.text("type", MAX_TEXT_LENGTH);
-        String address = Payees.line(body, "address", MAX_TEXT_LENGTH);
+    private Destination read(Body.NewDestination body, int account) {
+        String type = body.type().string();
+        String address = Payees.line(body.address());
         if (type.equals("iban")) {
             address = address.replace(" ", "").toUpperCase(Locale.ROOT);
             if (!isIban(address)) {
-                throw body.invalid("address", "an IBAN with valid check digits");
+                throw body.address().invalid("an IBAN with valid check digits");
             }
         }
         return new Destination(
                 random.nextLong(1, 1L << 53),
                 account,
-                Payees.line(body, "label", MAX_TEXT_LENGTH),
+                Payees.line(body.label()),
                 type,
                 address,
-                body.has("institution") ? Payees.line(body, "institution", MAX_TEXT_LENGTH) : "",
+                body.institution().isPresent() ? Payees.line(body.institution()) : "",
                 gateway.clock().micros());
     }
 

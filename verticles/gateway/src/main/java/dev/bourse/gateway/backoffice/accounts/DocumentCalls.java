@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.accounts;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.store.DocumentStore;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
@@ -12,6 +11,8 @@ import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.security.MessageDigest;
@@ -45,10 +46,10 @@ final class DocumentCalls {
     }
 
     private Future<Reply> send(Request request) {
-        String sha256 = request.parameters().text("sha256", SHA256_LENGTH);
+        String sha256 = request.parameters().sha256().text(SHA256_LENGTH);
         User user = users.user(request.principal().user()).orElseThrow();
         KycDocument document = document(Optional.of(user), sha256);
-        String content = String.valueOf(request.body().value("content"));
+        String content = new Body.DocumentUpload(request.body()).content().string();
         return vertx.executeBlocking(() -> decode(content, sha256, document.bytes()), false)
                 .compose(file -> requireRoom(user, document).map(file))
                 .compose(file -> store.save(user.name(), sha256, file)
@@ -86,12 +87,12 @@ final class DocumentCalls {
     }
 
     private Future<Reply> read(Request request) {
-        return read((int) request.parameters().whole("account", 1, MAX_ACCOUNT), request);
+        return read((int) request.parameters().account().whole(1, MAX_ACCOUNT), request);
     }
 
     /** The file of an account whose digest is in the path of a request. */
     Future<Reply> read(int account, Request request) {
-        String sha256 = request.parameters().text("sha256", SHA256_LENGTH);
+        String sha256 = request.parameters().sha256().text(SHA256_LENGTH);
         Optional<User> user = users.ofAccount(account);
         KycDocument document = document(user, sha256);
         return store.file(user.orElseThrow().name(), sha256)

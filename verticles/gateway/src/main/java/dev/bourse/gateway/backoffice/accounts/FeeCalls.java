@@ -2,7 +2,6 @@ package dev.bourse.gateway.backoffice.accounts;
 
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.account.Money;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
@@ -14,10 +13,13 @@ import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.FeeFields;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 
 /** Reads, sets and removes the fee schedules of accounts and firms. */
@@ -48,29 +50,30 @@ final class FeeCalls {
         return Reply.ok(json.sequence(exchange.model().applied()));
     }
 
-    private FeeSchedule schedule(Fields body) {
+    private FeeSchedule schedule(Fields fields) {
+        var body = new Body.NewFeeSchedule(fields);
         ReadModel model = exchange.model();
-        int maker = FeeFields.maker(body, 0);
-        int taker = FeeFields.taker(body, 0);
-        if (!body.has("minimumFee") && !body.has("feePerShare")) {
-            if (body.has("minimumAsset")) {
-                body.require("minimumFee");
+        int maker = FeeFields.maker(body.makerFeeBps(), 0);
+        int taker = FeeFields.taker(body.takerFeeBps(), 0);
+        if (!body.minimumFee().isPresent() && !body.feePerShare().isPresent()) {
+            if (body.minimumAsset().isPresent()) {
+                body.minimumFee().require();
             }
             return FeeSchedule.of(maker, taker);
         }
-        Asset asset = NewInstrument.asset(body, "minimumAsset", model);
+        Asset asset = NewInstrument.asset(body.minimumAsset(), model);
         if (!model.isQuoteAsset(asset.id())) {
-            throw body.invalid("minimumAsset", "the quote asset of an instrument");
+            throw body.minimumAsset().invalid("the quote asset of an instrument");
         }
-        long minimum = amount(body, "minimumFee", asset.step());
-        long perShare = amount(body, "feePerShare", RuleDocuments.stepOfFeePerShare(asset));
+        long minimum = amount(body.minimumFee(), asset.step());
+        long perShare = amount(body.feePerShare(), RuleDocuments.stepOfFeePerShare(asset));
         return new FeeSchedule(maker, taker, minimum, perShare, asset.id());
     }
 
-    private static long amount(Fields body, String field, Step step) {
-        long steps = body.steps(field, step);
+    private static long amount(Field field, Step step) {
+        long steps = step.positiveCount(field, 0);
         if (steps > Money.MAX) {
-            throw body.invalid(field, "at most " + step.text(Money.MAX));
+            throw field.invalid("at most " + step.text(Money.MAX));
         }
         return steps;
     }
@@ -80,6 +83,6 @@ final class FeeCalls {
     }
 
     private static int account(Request request) {
-        return AccountAccess.number(request.parameters(), "account");
+        return AccountAccess.number(request.parameters().account());
     }
 }

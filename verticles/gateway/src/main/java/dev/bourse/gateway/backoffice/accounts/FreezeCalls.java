@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.accounts;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
@@ -8,11 +7,13 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.RuleDocuments;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 import java.util.OptionalInt;
 
@@ -42,7 +43,7 @@ final class FreezeCalls {
                         .filter(member -> member.role().has(FirmRight.LIMIT))
                         .isPresent();
         int account = accounts.named(request, Fields.ABSENT, supervises ? FirmRight.LIMIT : FirmRight.TRANSFER);
-        if (!request.body().flag("frozen") && principal.role() != Role.OPERATOR) {
+        if (!new Body.Freeze(request.body()).frozen().flag() && principal.role() != Role.OPERATOR) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can release withdrawals")
                     .field("frozen");
         }
@@ -50,7 +51,7 @@ final class FreezeCalls {
     }
 
     private Future<Reply> freeze(OptionalInt account, Request request) {
-        return exchange.change(
-                exchange.commands().freezeWithdrawals(account, request.body().flag("frozen")), RuleDocuments::freeze);
+        boolean frozen = new Body.Freeze(request.body()).frozen().flag();
+        return exchange.change(exchange.commands().freezeWithdrawals(account, frozen), RuleDocuments::freeze);
     }
 }

@@ -1,7 +1,6 @@
 package dev.bourse.gateway.backoffice.accounts;
 
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.users.UserChanges;
 import dev.bourse.gateway.backoffice.webhooks.OpenRequests;
 import dev.bourse.gateway.call.Calls;
@@ -12,12 +11,14 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.Account;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -28,12 +29,7 @@ import java.util.Optional;
  * The id of a check changes with the name and the documents, so a decision never covers what nobody has seen.
  */
 final class IdentityChecks implements OpenRequests {
-    /** Maximum length of a legal name, as in payments by ISO 20022. */
-    static final int MAX_NAME_LENGTH = 140;
 
-    static final int MAX_ID_LENGTH = 64;
-
-    private static final int MAX_REASON_LENGTH = 500;
     private static final List<Kyc> ANSWERS = List.of(Kyc.VERIFIED, Kyc.REJECTED);
 
     private final ExchangeService exchange;
@@ -68,7 +64,7 @@ final class IdentityChecks implements OpenRequests {
 
     /** Finds the account whose pending identity check is named in the request. */
     private Future<Account> named(Request request) {
-        String id = request.parameters().text("check", MAX_ID_LENGTH);
+        String id = request.parameters().check().text();
         if (!id.matches("\\d{1,7}-\\d{1,18}-\\d{1,18}")) {
             throw notPending();
         }
@@ -92,8 +88,8 @@ final class IdentityChecks implements OpenRequests {
     }
 
     private Future<Reply> answer(Account account, Request request) {
-        String id = request.parameters().text("check", MAX_ID_LENGTH);
-        Kyc decision = request.body().choice("decision", ANSWERS);
+        String id = request.parameters().check().text();
+        Kyc decision = new Body.CheckAnswer(request.body()).decision().choice(ANSWERS);
         return decide(account, decision, Optional.of(id), request)
                 .map(decided -> Reply.ok(new Api.CheckAnswered().id(id).decision(decision)));
     }
@@ -104,15 +100,15 @@ final class IdentityChecks implements OpenRequests {
      * @param check the check that is decided. If it is empty, the decision applies in any state of the account
      */
     Future<Void> decide(Account account, Kyc decision, Optional<String> check, Request request) {
-        Fields body = request.body();
-        String reason = body.text("reason", MAX_REASON_LENGTH, "");
+        var body = new Body.Decision(request.body());
+        String reason = body.reason().textOr("");
         Optional<String> name =
-                body.has("legalName") ? Optional.of(Payees.line(body, "legalName", MAX_NAME_LENGTH)) : Optional.empty();
+                body.legalName().isPresent() ? Optional.of(Payees.line(body.legalName())) : Optional.empty();
         Optional<User> owner = users.ofAccount(account.id());
         if (owner.isEmpty() && (check.isPresent() || name.isPresent())) {
             throw check.isPresent()
                     ? notPending()
-                    : body.invalid("legalName", "absent for an account that no user has opened");
+                    : body.legalName().invalid("absent for an account that no user has opened");
         }
         byte[] command = check.isPresent()
                 ? exchange.commands().answerCheck(account.id(), decision, account.kycChange())

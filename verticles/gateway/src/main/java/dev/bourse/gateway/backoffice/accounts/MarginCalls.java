@@ -2,7 +2,6 @@ package dev.bourse.gateway.backoffice.accounts;
 
 import dev.bourse.exchange.protocol.MarginState;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
@@ -15,10 +14,13 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Loans;
 import dev.bourse.gateway.model.MarginStatus;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
@@ -49,12 +51,12 @@ final class MarginCalls {
 
     private Future<Reply> setLimit(Request request) {
         int account = accounts.named(request, Fields.ABSENT, FirmRight.LIMIT);
-        Fields body = request.body();
-        Asset asset = NewInstrument.asset(body, "asset", exchange.model());
+        var body = new Body.CreditLimit(request.body());
+        Asset asset = NewInstrument.asset(body.asset(), exchange.model());
         if (!exchange.model().isQuoteAsset(asset.id())) {
-            throw body.invalid("asset", "the quote asset of an instrument");
+            throw body.asset().invalid("the quote asset of an instrument");
         }
-        long units = asset.step().count("creditLimit", body.value("creditLimit"));
+        long units = asset.step().count(body.creditLimit());
         return exchange.change(
                 exchange.commands().setCreditLimit(account, asset.id(), units),
                 answer -> MarginDocuments.margin(
@@ -63,9 +65,9 @@ final class MarginCalls {
 
     private Future<Reply> liquidate(Request request) {
         int account = accounts.named(request, Fields.ABSENT, FirmRight.LIMIT);
-        Fields body = request.body();
-        ListedInstrument instrument = exchange.model().tradable(body.text("symbol", 16));
-        long price = body.steps("price", instrument.tick());
+        var body = new Body.Liquidation(request.body());
+        ListedInstrument instrument = exchange.model().tradable(body.symbol().text());
+        long price = instrument.tick().positiveCount(body.price(), 0);
         return exchange.reply(exchange.commands().liquidate(account, instrument, price), answer -> {
             long id = answer.allOf(OrderAcceptedDecoder::new).getFirst().orderId();
             return Reply.ok(exchange.model()
@@ -83,7 +85,7 @@ final class MarginCalls {
                 .filter(id -> loans.state(id) != MarginState.NORMAL || hasBorrowed(model, id))
                 .map(id -> new Borrower(id, loans.status(id).orElseThrow()))
                 .sorted(WORST_FIRST)
-                .limit(request.parameters().pageLimit())
+                .limit(Pages.limit(request.parameters()))
                 .map(each -> new Api.Borrower().account(each.account()).margin(MarginDocuments.margin(each.margin())))
                 .toList();
         List<Api.LentAsset> assets = model.assets().stream()

@@ -8,7 +8,7 @@ import dev.bourse.exchange.state.ExchangeCredit;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Vertx;

@@ -10,10 +10,11 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Field;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -82,9 +83,9 @@ final class Payees {
     }
 
     /** The number of the destination that a new withdrawal names, or of the account's only one. */
-    Future<Long> destinationId(int account, Fields body) {
-        long named = body.whole("destination", 1, Long.MAX_VALUE, 0);
-        String reference = body.clientId("reference");
+    Future<Long> destinationId(int account, Body.Withdrawal body) {
+        long named = body.destination().whole(1, Long.MAX_VALUE, 0);
+        String reference = body.reference().clientId();
         return destinations.ofAccount(account).map(all -> {
             List<Long> fitting = all.stream()
                     .map(Destination::id)
@@ -130,10 +131,10 @@ final class Payees {
     }
 
     /** A text of one line that another person reads, without the spaces around it. */
-    static String line(Fields fields, String name, int max) {
-        String text = fields.text(name, max).strip();
+    static String line(Field field) {
+        String text = field.text().strip();
         if (text.isEmpty() || NOT_SHOWN.matcher(text).find()) {
-            throw fields.invalid(name, "a single line of visible text");
+            throw field.invalid("a single line of visible text");
         }
         return text;
     }

@@ -5,7 +5,6 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.webhooks.OpenRequests;
 import dev.bourse.gateway.backoffice.webhooks.Webhooks;
 import dev.bourse.gateway.call.Calls;
@@ -13,10 +12,12 @@ import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.EnumSet;
@@ -59,12 +60,13 @@ final class Payments implements OpenRequests {
                 request -> transfers.named(request).compose(transfer -> answer(transfer, request.body())));
     }
 
-    private Future<Reply> answer(Transfer transfer, Fields body) {
-        TransferState next = body.choice("status", ANSWERS);
+    private Future<Reply> answer(Transfer transfer, Fields fields) {
+        var body = new Body.PaymentAnswer(fields);
+        TransferState next = body.status().choice(ANSWERS);
         Api.PaymentAnswered answered =
                 new Api.PaymentAnswered().id(String.valueOf(transfer.id())).status(next);
         return transfers
-                .move(transfer, List.of(next), TransferCalls.reason(body))
+                .move(transfer, List.of(next), TransferCalls.reason(body.reason()))
                 .compose(reason -> {
                     if (reason == RejectReason.NULL_VAL || reason == RejectReason.TRANSFER_REPEATED) {
                         return Future.succeededFuture(Reply.ok(answered.repeated(reason != RejectReason.NULL_VAL)));

@@ -6,7 +6,6 @@ import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
@@ -20,14 +19,19 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Transfer;
 import dev.bourse.gateway.model.Transfers;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,72 +88,82 @@ final class TransferCalls {
     }
 
     private Future<Reply> deposit(Request request) {
-        Fields body = request.body();
-        int named = AccountAccess.number(body, "account");
+        var body = new Body.Deposit(request.body());
+        int named = AccountAccess.number(body.account());
         int account =
                 named == Accounts.EXCHANGE ? named : accounts.account(named).id();
-        Asset asset = asset(body);
+        Asset asset = asset(body.asset());
         return transfer(
-                body,
+                body.reference(),
+                body.amount(),
                 account,
                 asset,
                 exchange.commands()
                         .deposit(
                                 account,
                                 asset.id(),
-                                amount(body, asset),
-                                body.clientId("reference"),
-                                cost(body, asset)));
+                                asset.step().count(body.amount()),
+                                body.reference().clientId(),
+                                cost(body.cost(), asset)));
     }
 
     private Future<Reply> requestDeposit(Request request) {
-        Fields body = request.body();
+        var body = new Body.NewDeposit(request.body());
         int account = accounts.named(request, Fields.ABSENT, FirmRight.TRANSFER);
-        Asset asset = asset(body);
+        Asset asset = asset(body.asset());
         return transfer(
-                body,
+                body.reference(),
+                body.amount(),
                 account,
                 asset,
                 exchange.commands()
                         .announceDeposit(
                                 account,
                                 asset.id(),
-                                amount(body, asset),
-                                body.clientId("reference"),
-                                cost(body, asset)));
+                                asset.step().count(body.amount()),
+                                body.reference().clientId(),
+                                cost(body.cost(), asset)));
     }
 
     private Future<Reply> withdraw(Request request, int account) {
-        Fields body = request.body();
-        Asset asset = asset(body);
-        long amount = amount(body, asset);
+        var body = new Body.Withdrawal(request.body());
+        Asset asset = asset(body.asset());
+        long amount = asset.step().count(body.amount());
         return payees.destinationId(account, body)
                 .compose(destination -> transfer(
-                        body,
+                        body.reference(),
+                        body.amount(),
                         account,
                         asset,
                         exchange.commands()
-                                .withdraw(account, asset.id(), amount, body.clientId("reference"), destination)));
+                                .withdraw(
+                                        account,
+                                        asset.id(),
+                                        amount,
+                                        body.reference().clientId(),
+                                        destination)));
     }
 
-    private Future<Reply> correct(Transfer corrected, Fields body) {
+    private Future<Reply> correct(Transfer corrected, Fields fields) {
+        var body = new Body.Correction(fields);
         return transfer(
-                body,
+                body.reference(),
+                body.amount(),
                 corrected.account(),
                 corrected.terms().asset(),
                 exchange.commands()
                         .correctTransfer(
                                 key(corrected),
-                                body.choice("type", TYPES),
-                                amount(body, corrected.terms().asset()),
-                                body.clientId("reference")));
+                                body.type().choice(TYPES),
+                                corrected.terms().asset().step().count(body.amount()),
+                                body.reference().clientId()));
     }
 
-    private Problem exceeded(Fields body, Asset asset, long left) {
+    private Problem exceeded(Field amount, Asset asset, long left) {
         return Problem.of(
                         ErrorCode.EXCEEDS_TRANSFER,
                         "amount must be at most " + asset.text(left) + ", the remainder of the transfer, but is "
-                                + asset.text(amount(body, asset)))
+                                + asset.text(asset.step().count(amount)))
                 .field("amount");
     }
 
@@ -188,14 +202,14 @@ final class TransferCalls {
     }
 
     /** Sends the command of a new transfer. A repeated command returns the earlier transfer. */
-    private Future<Reply> transfer(Fields body, int account, Asset asset, byte[] command) {
-        String reference = body.clientId("reference");
+    private Future<Reply> transfer(Field referenceField, Field amount, int account, Asset asset, byte[] command) {
+        String reference = referenceField.clientId();
         return exchange.submit(command).compose(answer -> {
             RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
             boolean repeated = reason == RejectReason.TRANSFER_REPEATED;
             if (reason != null && !repeated) {
                 throw reason == RejectReason.EXCEEDS_TRANSFER
-                        ? exceeded(body, asset, CommandOutcome.of(answer, 0).allowed())
+                        ? exceeded(amount, asset, CommandOutcome.of(answer, 0).allowed())
                         : problem(reason, account);
             }
             return exchange.reached(answer.lastOutput()).map(reached -> {
@@ -219,13 +233,14 @@ final class TransferCalls {
     }
 
     private Future<Reply> transfers(Request request) {
-        Fields parameters = request.parameters();
-        Optional<Account> account = request.principal().role() == Role.TRADER || parameters.has("account")
+        Parameters parameters = request.parameters();
+        Optional<Account> account = request.principal().role() == Role.TRADER
+                        || parameters.account().isPresent()
                 ? Optional.of(accounts.readSingle(request.principal(), parameters))
                 : Optional.empty();
         Predicate<Transfer> filter = filter(parameters);
-        long before = parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE);
-        int limit = parameters.pageLimit();
+        long before = parameters.after().wholeOr(Long.MAX_VALUE);
+        int limit = Pages.limit(parameters);
         Iterator<Transfer> newestFirst = account.map(
                         owner -> exchange.model().transfers().before(owner.id(), before))
                 .orElseGet(() -> exchange.model().transfers().before(before))
@@ -247,13 +262,13 @@ final class TransferCalls {
         return payees.describe(found).map(described -> Reply.ok(page.transfers(described)));
     }
 
-    private Predicate<Transfer> filter(Fields parameters) {
-        TransferState state = parameters.choice("status", STATES, TransferState.NULL_VAL);
-        TransferType type = parameters.choice("type", TYPES, TransferType.NULL_VAL);
-        long start = parameters.whole("startTime", 0, Long.MAX_VALUE, 0);
-        long end = parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE);
+    private Predicate<Transfer> filter(Parameters parameters) {
+        TransferState state = parameters.status().choice(STATES, TransferState.NULL_VAL);
+        TransferType type = parameters.type().choice(TYPES, TransferType.NULL_VAL);
+        long start = parameters.startTime().wholeOr(0);
+        long end = parameters.endTime().wholeOr(Long.MAX_VALUE);
         if (start >= end) {
-            throw parameters.invalid("endTime", "a time after startTime");
+            throw parameters.endTime().invalid("a time after startTime");
         }
         return transfer -> (state == TransferState.NULL_VAL || transfer.state() == state)
                 && (type == TransferType.NULL_VAL || transfer.terms().type() == type)
@@ -265,8 +280,9 @@ final class TransferCalls {
      * Applies an operator's decision. An operator who pays by hand first claims the transfer as sent, or sets it to
      * paid, which does both steps.
      */
-    private Future<Reply> change(Transfer transfer, Fields body) {
-        TransferState next = body.choice("status", DECISIONS);
+    private Future<Reply> change(Transfer transfer, Fields fields) {
+        var body = new Body.TransferChange(fields);
+        TransferState next = body.status().choice(DECISIONS);
         if (next == TransferState.SENT && hasBank) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "Only the connected bank can set the status to sent")
                     .field("status");
@@ -276,7 +292,7 @@ final class TransferCalls {
                 move(
                         transfer,
                         next == TransferState.PAID ? List.of(TransferState.SENT, next) : List.of(next),
-                        reason(body)));
+                        reason(body.reason())));
     }
 
     private Future<Reply> cancel(Request request) {
@@ -320,20 +336,19 @@ final class TransferCalls {
         });
     }
 
-    static String reason(Fields body) {
-        return body.text("reason", MAX_REASON_LENGTH, "");
+    static String reason(Field reason) {
+        return reason.text(MAX_REASON_LENGTH, "");
     }
 
     private Reply approvalLimit(Request request) {
-        Asset asset = asset(request.parameters());
+        Asset asset = asset(request.parameters().asset());
         long units = exchange.model().transfers().approvalLimit(asset);
         return Reply.ok(new Api.ApprovalLimitSet().amount(asset.text(units)));
     }
 
     private Future<Reply> setApprovalLimit(Request request) {
-        Asset asset = asset(request.parameters());
-        Object amount = request.body().value("amount");
-        long units = asset.step().count("amount", amount);
+        Asset asset = asset(request.parameters().asset());
+        long units = asset.step().count(new Body.ApprovalLimit(request.body()).amount());
         return exchange.reply(
                 exchange.commands().setApprovalLimit(asset.id(), units),
                 answer -> Reply.ok(RuleDocuments.approvalLimit(answer, asset).sequence(answer.lastOutput())));
@@ -341,31 +356,27 @@ final class TransferCalls {
 
     /** The transfer in the path of a request. Another gateway may have made it a moment ago. */
     Future<Transfer> named(Request request) {
-        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        long id = request.parameters().id().positive();
         Future<?> current = id > exchange.model().applied() ? exchange.synchronise() : exchange.caughtUp();
         return current.map(reached -> exchange.model().transfers().get(id));
     }
 
-    private Asset asset(Fields fields) {
-        return NewInstrument.asset(fields, "asset", exchange.model());
-    }
-
-    private static long amount(Fields body, Asset asset) {
-        return asset.step().count("amount", body.value("amount"));
+    private Asset asset(Field symbol) {
+        return NewInstrument.asset(symbol, exchange.model());
     }
 
     /** Reads the cost of deposited shares, in the quote asset of the first instrument that trades them. */
-    private long cost(Fields body, Asset asset) {
-        if (!body.has("cost")) {
+    private long cost(Field field, Asset asset) {
+        if (!field.isPresent()) {
             return 0;
         }
         Asset money = exchange.model()
                 .firstInstrument(asset)
                 .map(ListedInstrument::quote)
-                .orElseThrow(() -> body.invalid("cost", "absent, because no instrument trades " + asset.symbol()));
-        long cost = money.step().count("cost", body.value("cost"));
+                .orElseThrow(() -> field.invalid("absent, because no instrument trades " + asset.symbol()));
+        long cost = money.step().count(field);
         if (cost >= Money.MAX) {
-            throw body.invalid("cost", "less than " + money.text(Money.MAX));
+            throw field.invalid("less than " + money.text(Money.MAX));
         }
         return cost;
     }

@@ -1,41 +1,33 @@
 package dev.bourse.gateway.backoffice.alerts;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.users.RandomIds;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The calls for a user's own alerts, firings and webhook. */
 final class AlertCalls {
     private static final int MAX_TEXT_LENGTH = 64;
-    private static final int MAX_SCAN = 500;
-    private static final int MAX_URL = 1_000;
     private static final int SECRET_BYTES = 32;
     private static final int REMEMBERED = 10_000;
     private static final String NO_ANALYSIS = "Alerts require the signal pipeline, which is not responding";
-
-    /** The fields of each type of alert. */
-    private static final Map<String, List<String>> FIELDS = Map.of(
-            "price", List.of("symbol", "price", "direction"),
-            "signal", List.of("symbol", "engine", "class", "repeat"),
-            "scan", List.of("scan", "name"));
 
     private final FeatureContext gateway;
     private final AlertBooks books;
@@ -82,7 +74,7 @@ final class AlertCalls {
     private Future<Reply> list(Request request) {
         String user = request.principal().user();
         String known = String.valueOf(books.version(user));
-        if (request.parameters().text("version", MAX_TEXT_LENGTH, "").equals(known)) {
+        if (request.parameters().version().textOr("").equals(known)) {
             return Future.succeededFuture(Reply.ok(new Api.AlertList().version(known)));
         }
         reads.admit(user, gateway.clock().monotonicNanos());
@@ -98,12 +90,18 @@ final class AlertCalls {
     private Future<Reply> set(Request request) {
         String user = admit(request);
         String id = id(request);
-        Fields body = request.body();
-        String type = body.text("type", MAX_TEXT_LENGTH);
-        for (String field : List.of("symbol", "price", "direction", "engine", "class", "repeat", "scan", "name")) {
-            if (body.has(field) && !FIELDS.getOrDefault(type, List.of()).contains(field)) {
-                throw Problem.of(ErrorCode.INVALID_FIELD, field + " is not allowed with the type " + type)
-                        .field(field);
+        var body = new Body.NewAlert(request.body());
+        String type = body.type().string();
+        List<Field> unused = switch (type) {
+            case "price" -> List.of(body.engine(), body.class_(), body.repeat(), body.scan(), body.name());
+            case "signal" -> List.of(body.price(), body.direction(), body.scan(), body.name());
+            default ->
+                List.of(body.symbol(), body.price(), body.direction(), body.engine(), body.class_(), body.repeat());
+        };
+        for (Field field : unused) {
+            if (field.isPresent()) {
+                throw Problem.of(ErrorCode.INVALID_FIELD, field.name() + " is not allowed with the type " + type)
+                        .field(field.name());
             }
         }
         return (type.equals("scan") ? onScan(id, body, user) : onInstrument(id, body))
@@ -111,7 +109,7 @@ final class AlertCalls {
                         .map(Reply.ok(AlertJson.document(alert))));
     }
 
-    private Future<Alert> onInstrument(String id, Fields body) {
+    private Future<Alert> onInstrument(String id, Body.NewAlert body) {
         Function<Api.ConditionResult, Alert.Condition> condition = condition(body);
         return present(body)
                 .map(now -> new Alert(
@@ -123,9 +121,9 @@ final class AlertCalls {
     }
 
     /** Refuses a wrong scan. The instruments that are in it already fire nothing. */
-    private Future<Alert> onScan(String id, Fields body, String user) {
-        String scan = body.text("scan", MAX_SCAN);
-        String name = body.text("name", MAX_TEXT_LENGTH, "");
+    private Future<Alert> onScan(String id, Body.NewAlert body, String user) {
+        String scan = body.scan().text();
+        String name = body.name().textOr("");
         return analysis.check(List.of(AlertJson.condition(scan, user, gateway.users())))
                 .otherwise(List.of(new Api.ConditionResult().status("unavailable")))
                 .map(List::getFirst)
@@ -148,26 +146,26 @@ final class AlertCalls {
     }
 
     /** Returns a function of the instrument's current state, because the default direction depends on the price. */
-    private static Function<Api.ConditionResult, Alert.Condition> condition(Fields body) {
-        if (body.text("type", MAX_TEXT_LENGTH).equals("signal")) {
+    private static Function<Api.ConditionResult, Alert.Condition> condition(Body.NewAlert body) {
+        if (body.type().string().equals("signal")) {
             Alert.Condition signal = new Alert.OnSignal(
-                    body.text("engine", MAX_TEXT_LENGTH, ""),
-                    body.text("class", MAX_TEXT_LENGTH, ""),
-                    body.flag("repeat"));
+                    body.engine().textOr(""),
+                    body.class_().textOr(""),
+                    body.repeat().flag());
             return now -> signal;
         }
-        BigDecimal price = new BigDecimal(body.text("price", MAX_TEXT_LENGTH));
+        BigDecimal price = new BigDecimal(body.price().text(MAX_TEXT_LENGTH));
         return now -> {
             boolean isBelow =
                     now.price().filter(last -> price.compareTo(last) < 0).isPresent();
             Alert.Direction usual = isBelow ? Alert.Direction.FALLS : Alert.Direction.RISES;
-            return new Alert.OnPrice(body.choice("direction", List.of(Alert.Direction.values()), usual), price);
+            return new Alert.OnPrice(body.direction().choice(List.of(Alert.Direction.values()), usual), price);
         };
     }
 
     /** Returns the instrument's current state, and refuses an alert that could never fire. */
-    private Future<Api.ConditionResult> present(Fields body) {
-        String symbol = body.text("symbol", Instrument.LONGEST_SYMBOL);
+    private Future<Api.ConditionResult> present(Body.NewAlert body) {
+        String symbol = body.symbol().text(Instrument.LONGEST_SYMBOL);
         if (gateway.exchange()
                 .model()
                 .instrument(symbol)
@@ -177,11 +175,11 @@ final class AlertCalls {
                     .field("symbol");
         }
         Api.MarketCondition query = new Api.MarketCondition().symbol(symbol).type("present");
-        if (body.has("engine")) {
-            query.engine(body.text("engine", MAX_TEXT_LENGTH));
+        if (body.engine().isPresent()) {
+            query.engine(body.engine().text());
         }
-        if (body.has("class")) {
-            query.class_(body.text("class", MAX_TEXT_LENGTH));
+        if (body.class_().isPresent()) {
+            query.class_(body.class_().text());
         }
         return analysis.check(List.of(query))
                 .otherwise(List.of(new Api.ConditionResult().status("unavailable")))
@@ -228,13 +226,13 @@ final class AlertCalls {
     }
 
     private Future<Reply> markSeen(Request request) {
-        long number = request.body().whole("number", 1, Long.MAX_VALUE);
+        long number = new Body.SeenFirings(request.body()).number().positive();
         return change(request, book -> book.seenUpTo(number));
     }
 
     private Future<Reply> setWebhook(Request request) {
         String user = admit(request);
-        String url = request.body().text("url", MAX_URL);
+        String url = new Body.NewAlertWebhook(request.body()).url().text();
         lookups.admit(user, gateway.clock().monotonicNanos());
         byte[] bytes = new byte[SECRET_BYTES];
         random.nextBytes(bytes);
@@ -265,6 +263,6 @@ final class AlertCalls {
     }
 
     private static String id(Request request) {
-        return request.parameters().text("id", MAX_TEXT_LENGTH);
+        return request.parameters().id().text(MAX_TEXT_LENGTH);
     }
 }

@@ -1,9 +1,7 @@
 package dev.bourse.gateway.backoffice.console;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.config.store.ChangeResult;
 import dev.bourse.platform.config.store.ChangeResult.Changed;
@@ -16,6 +14,9 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.redis.RedisUnavailableException;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Shows and changes the configuration that all processes share, for operators. */
 final class ConfigurationCalls {
-    private static final int MAX_KEY_LENGTH = 64;
     private static final int MAX_VALUE_LENGTH = 4_096;
 
     private final Optional<ConfigurationService> configuration;
@@ -67,17 +67,15 @@ final class ConfigurationCalls {
     }
 
     private Future<Reply> history(Request request) {
-        Fields parameters = request.parameters();
-        int limit = (int) parameters.whole("limit", 1, 1_000, 100);
-        return service()
-                .history(parameters.whole("after", 0, Long.MAX_VALUE, 0), limit)
-                .map(changes -> {
-                    List<Api.ConfigurationHistoryChangesItem> all =
-                            changes.stream().map(ConfigurationCalls::document).toList();
-                    return Reply.ok(new Api.ConfigurationHistory()
-                            .changes(all)
-                            .next(Pages.next(all, limit, Api.ConfigurationHistoryChangesItem::version)));
-                });
+        Parameters parameters = request.parameters();
+        int limit = Pages.limit(parameters);
+        return service().history(parameters.after().wholeOr(0), limit).map(changes -> {
+            List<Api.ConfigurationHistoryChangesItem> all =
+                    changes.stream().map(ConfigurationCalls::document).toList();
+            return Reply.ok(new Api.ConfigurationHistory()
+                    .changes(all)
+                    .next(Pages.next(all, limit, Api.ConfigurationHistoryChangesItem::version)));
+        });
     }
 
     private static Api.ConfigurationHistoryChangesItem document(ConfigurationChange change) {
@@ -94,30 +92,23 @@ final class ConfigurationCalls {
     }
 
     private Future<Reply> change(Request request) {
-        Fields body = request.body();
+        var body = new Body.ConfigurationUpdate(request.body());
         Map<String, Optional<String>> changes = new TreeMap<>();
-        for (Object item : (List<?>) body.value("values")) {
-            Fields each = value(item);
-            String key = each.text("key", MAX_KEY_LENGTH);
-            Optional<String> value = each.has("value")
-                    ? Optional.of(String.valueOf(each.value("value")).strip())
-                    : Optional.empty();
+        for (Body.ConfigurationValue each : body.values().list(Body.ConfigurationValue::new)) {
+            String key = each.key().text();
+            Optional<String> value = each.value().optional().map(String::strip);
             if (value.filter(text -> text.length() > MAX_VALUE_LENGTH).isPresent()) {
-                throw each.invalid("value", "a string of up to " + MAX_VALUE_LENGTH + " characters");
+                throw each.value().invalid("a string of up to " + MAX_VALUE_LENGTH + " characters");
             }
             if (changes.put(key, value) != null) {
                 throw Problem.of(ErrorCode.INVALID_FIELD, key + " is specified more than once")
                         .field("values");
             }
         }
-        OptionalLong expected =
-                body.has("version") ? OptionalLong.of(body.whole("version", 0, Long.MAX_VALUE)) : OptionalLong.empty();
+        OptionalLong expected = body.version().isPresent()
+                ? OptionalLong.of(body.version().whole(0, Long.MAX_VALUE))
+                : OptionalLong.empty();
         return service().change(changes, request.principal().user(), expected).map(ConfigurationCalls::reply);
-    }
-
-    @SuppressWarnings("unchecked")
-    private static Fields value(Object item) {
-        return new Fields((Map<String, Object>) item);
     }
 
     private static Reply reply(ChangeResult result) {

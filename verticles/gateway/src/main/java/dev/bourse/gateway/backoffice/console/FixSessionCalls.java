@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.console;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.platform.api.Api;
@@ -9,6 +8,7 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.management.ProcessSurvey;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.survey.FixSessionReport;
 import dev.bourse.platform.survey.SurveyQuery;
 import io.vertx.core.Future;
@@ -31,8 +31,8 @@ final class FixSessionCalls {
     }
 
     private Future<Reply> list(Request request) {
-        int limit = request.parameters().pageLimit();
-        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+        int limit = Pages.limit(request.parameters());
+        long after = request.parameters().after().wholeOr(0);
         return survey.fixSessions(new SurveyQuery.FixSessions(after, limit, /* logOut= */ false))
                 .map(sessions -> {
                     List<Api.FixSession> page = sessions.stream()
@@ -46,7 +46,7 @@ final class FixSessionCalls {
     }
 
     private Future<Reply> logOut(Request request) {
-        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        long id = request.parameters().id().positive();
         return survey.fixSessions(new SurveyQuery.FixSessions(id - 1, 1, /* logOut= */ true))
                 .map(ended -> ended.stream()
                         .findFirst()

@@ -3,7 +3,6 @@ package dev.bourse.gateway.backoffice.console;
 import dev.bourse.exchange.protocol.MarginState;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
@@ -19,6 +18,7 @@ import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.request.Call;
 import io.vertx.core.Future;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -130,8 +130,8 @@ final class OverviewCalls {
     }
 
     private Reply restricted(Request request) {
-        int limit = request.parameters().pageLimit();
-        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, -1);
+        int limit = Pages.limit(request.parameters());
+        long after = request.parameters().after().wholeOr(-1);
         List<Api.RestrictedAccount> page = exchange.model().accounts().stream()
                 .filter(account -> account.id() > after && !account.isClosed())
                 .filter(account -> account.isKilled() || account.isFrozen() || lacksMargin(account, exchange.model()))

@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.console;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.console.system.HopBursts;
 import dev.bourse.gateway.backoffice.console.system.KillDrill;
 import dev.bourse.gateway.backoffice.console.system.KillOutcome;
@@ -9,7 +8,6 @@ import dev.bourse.gateway.backoffice.console.system.SystemMap;
 import dev.bourse.gateway.backoffice.console.system.SystemQueues;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -17,6 +15,9 @@ import dev.bourse.platform.latency.Breach;
 import dev.bourse.platform.latency.FlowHop;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.survey.LatencyReport;
 import dev.bourse.platform.survey.ProcessReport;
 import dev.bourse.platform.survey.SurveyQuery;
@@ -38,10 +39,8 @@ final class SystemCalls {
     /** Callers share an answer for this time, so that the load on the processes does not grow with their number. */
     private static final long SHARED_MILLIS = 250;
 
-    private static final int MAX_NAME_LENGTH = 253;
-    private static final int MAX_SECONDS = 60;
     private static final int MAX_BREACHES = 100;
-    private static final Set<Integer> PERIODS = Set.of(1, 10, MAX_SECONDS);
+    private static final Set<Integer> PERIODS = Set.of(1, 10, 60);
 
     private final Vertx vertx;
     private final ProcessSurvey survey;
@@ -115,8 +114,8 @@ final class SystemCalls {
                 query -> survey.ask(query, ProcessReport.class));
     }
 
-    private Future<Reply> latency(Fields parameters) {
-        int seconds = (int) parameters.whole("seconds", 1, MAX_SECONDS, 10);
+    private Future<Reply> latency(Parameters parameters) {
+        int seconds = parameters.seconds().intOr(10);
         if (!PERIODS.contains(seconds)) {
             throw Problem.of(ErrorCode.INVALID_PARAMETER, "seconds must be 1, 10 or 60, but is " + seconds)
                     .field("seconds");
@@ -128,14 +127,15 @@ final class SystemCalls {
                         .compose(reports -> reply(() -> SystemLatency.of(now(), seconds, reports))));
     }
 
-    private Future<Reply> bursts(Fields parameters) {
-        String name = parameters.text("hop", MAX_NAME_LENGTH, FlowHop.MATCH.wireName());
+    private Future<Reply> bursts(Parameters parameters) {
+        String name = parameters.hop().textOr(FlowHop.MATCH.wireName());
         FlowHop hop = FlowHop.of(name)
                 .orElseThrow(() -> Problem.of(
                                 ErrorCode.INVALID_PARAMETER,
                                 "hop must be one of " + FlowHop.words() + ", but is '" + name + "'")
                         .field("hop"));
-        SurveyQuery.Bursts query = HopBursts.query(hop, now(), (int) parameters.whole("seconds", 1, MAX_SECONDS, 10));
+        SurveyQuery.Bursts query =
+                HopBursts.query(hop, now(), parameters.seconds().intOr(10));
         return survey.ask(query, SurveyQuery.Bursts.Answer.class)
                 .compose(answers -> reply(() -> HopBursts.of(query, answers)));
     }
@@ -152,9 +152,9 @@ final class SystemCalls {
                         .toList());
     }
 
-    private Future<Reply> breach(Fields parameters) {
-        String process = parameters.text("process", MAX_NAME_LENGTH);
-        long time = parameters.whole("time", 0, Long.MAX_VALUE);
+    private Future<Reply> breach(Parameters parameters) {
+        String process = parameters.process().text();
+        long time = parameters.time().whole(0, Long.MAX_VALUE);
         return breaches(new SurveyQuery.Traffic(process, time))
                 .compose(found -> found.isEmpty()
                         ? Future.failedFuture(Problem.of(
@@ -175,7 +175,7 @@ final class SystemCalls {
         return drills.orElseThrow(() ->
                         Problem.of(ErrorCode.NOT_CONFIGURED, "Redis is not configured for this gateway. Set redis.url"))
                 .kill(
-                        request.body().text("process", MAX_NAME_LENGTH),
+                        new Body.NewKill(request.body()).process().text(),
                         request.principal().user())
                 .compose(drill -> reply(() -> new ListedKill(drill)));
     }

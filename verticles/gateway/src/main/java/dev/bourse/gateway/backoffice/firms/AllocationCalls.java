@@ -6,7 +6,6 @@ import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.state.Allocation;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
@@ -22,12 +21,16 @@ import dev.bourse.gateway.model.FirmDirectory;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +40,6 @@ import java.util.function.Function;
 
 /** Allocates the trades of block accounts, and answers give-ups. All changes can be repeated safely. */
 final class AllocationCalls {
-    private static final int MAX_ITEMS = 100;
     /** Maximum number of allocations that are checked for a page. */
     private static final int MAX_CHECKED = 10_000;
 
@@ -59,14 +61,14 @@ final class AllocationCalls {
     }
 
     private Future<Reply> allocate(Request request) {
-        Fields body = request.body();
+        var body = new Body.NewAllocations(request.body());
         int block = accounts.named(request, body, FirmRight.ALLOCATE);
-        ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
-        Side side = body.choice("side", List.of(Side.BUY, Side.SELL));
-        Function<Fields, PreparedCommand<Reply>> prepare = item -> {
-            String reference = item.clientId("reference");
-            long lots = item.steps("quantity", instrument.lot());
-            int receiver = receiver(request, item);
+        ListedInstrument instrument = exchange.model().listed(body.symbol().text());
+        Side side = body.side().choice(List.of(Side.BUY, Side.SELL));
+        Function<Body.NewAllocation, PreparedCommand<Reply>> prepare = item -> {
+            String reference = item.reference().clientId();
+            long lots = instrument.lot().positiveCount(item.quantity(), 0);
+            int receiver = receiver(request, item.receiver());
             byte[] command = exchange.commands().allocate(block, reference, instrument.id(), side, lots, receiver);
             return new PreparedCommand<>(
                     command,
@@ -74,33 +76,34 @@ final class AllocationCalls {
                             .map(done -> done.repeated().isPresent() ? Reply.ok(done) : Reply.created(done)));
         };
         return CommandBatches.execute(
-                exchange, body.list("allocations", MAX_ITEMS, item -> item), prepare, "allocation");
+                exchange, body.allocations().list(Body.NewAllocation::new), prepare, "allocation");
     }
 
     /**
      * Any firm can be the receiver, because it can decline the give-up. An account cannot decline, so the caller needs
      * the right to allocate to it.
      */
-    private int receiver(Request request, Fields fields) {
-        int receiver = AccountAccess.number(fields, "receiver");
+    private int receiver(Request request, Field field) {
+        int receiver = AccountAccess.number(field);
         return firms().firmOf(receiver) == receiver
                 ? receiver
                 : accounts.require(request.principal(), FirmRight.ALLOCATE, receiver);
     }
 
     private Future<Reply> end(Request request) {
+        var body = new Body.GiveUpAnswer(request.body());
         Principal principal = request.principal();
         int own = accounts.home(principal);
-        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        long id = request.parameters().id().positive();
         Allocation giveUp = firms().allocation(id)
                 .filter(found -> firms().firmOf(found.account()) == own || firms().firmOf(found.receiver()) == own)
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ALLOCATION).field("id"));
-        AllocationState next = request.body().choice("status", STATES);
+        AllocationState next = body.status().choice(STATES);
         accounts.require(
                 principal,
                 FirmRight.ALLOCATE,
                 next == AllocationState.CANCELLED ? giveUp.account() : firms().firmOf(giveUp.receiver()));
-        int receiver = next == AllocationState.BOOKED ? receiver(request, request.body()) : 0;
+        int receiver = next == AllocationState.BOOKED ? receiver(request, body.receiver()) : 0;
         ListedInstrument instrument =
                 exchange.model().instrument(giveUp.portion().instrument()).orElseThrow();
         return exchange.submit(exchange.commands().endGiveUp(giveUp, next, receiver))
@@ -181,11 +184,11 @@ final class AllocationCalls {
     }
 
     private Reply list(Request request) {
-        Fields parameters = request.parameters();
+        Parameters parameters = request.parameters();
         Account account = accounts.read(request.principal(), parameters);
-        AllocationState state = parameters.choice("status", STATES, AllocationState.NULL_VAL);
-        long last = parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE);
-        int limit = parameters.pageLimit();
+        AllocationState state = parameters.status().choice(STATES, AllocationState.NULL_VAL);
+        long last = parameters.after().wholeOr(Long.MAX_VALUE);
+        int limit = Pages.limit(parameters);
         int firm = firms().firmOf(account.id());
         Iterator<Allocation> newestFirst = firm == 0
                 ? Collections.emptyIterator()

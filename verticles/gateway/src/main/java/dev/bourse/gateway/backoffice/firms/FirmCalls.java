@@ -1,7 +1,6 @@
 package dev.bourse.gateway.backoffice.firms;
 
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
@@ -14,7 +13,6 @@ import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
@@ -22,6 +20,9 @@ import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +30,6 @@ import java.util.Optional;
 
 /** Creates firms, opens their accounts, and lists both. */
 final class FirmCalls {
-    private static final int MAX_NEW_ACCOUNTS = 100;
 
     private final ExchangeService exchange;
     private final AccountAccess accounts;
@@ -47,8 +47,9 @@ final class FirmCalls {
     }
 
     private Future<Reply> setFirm(Request request) {
-        String name = request.body().clientId("name");
-        int maxAccounts = (int) request.body().whole("maxAccounts", 0, Integer.MAX_VALUE);
+        var body = new Body.FirmTerms(request.body());
+        String name = body.name().clientId();
+        int maxAccounts = body.maxAccounts().integer();
         return exchange.reply(
                 exchange.commands().setFirm(name, maxAccounts),
                 answer -> Reply.ok(exchange.model().firms().all().stream()
@@ -66,14 +67,15 @@ final class FirmCalls {
 
     private Future<Reply> openAccounts(Request request) {
         int firm = accounts.managedFirm(request).id();
-        List<Fields> items = request.body().list("accounts", MAX_NEW_ACCOUNTS, item -> item);
+        List<Body.NewFirmAccount> items =
+                new Body.NewFirmAccounts(request.body()).accounts().list(Body.NewFirmAccount::new);
         return CommandBatches.execute(exchange, items, item -> open(firm, item), "account");
     }
 
     /** A repeated request returns the account that has the name. */
-    private PreparedCommand<Reply> open(int firm, Fields item) {
-        String name = item.clientId("name");
-        boolean block = item.flag("block");
+    private PreparedCommand<Reply> open(int firm, Body.NewFirmAccount item) {
+        String name = item.name().clientId();
+        boolean block = item.block().flag();
         return new PreparedCommand<>(
                 exchange.commands().openInFirm(firm, name, block),
                 answer -> exchange.reached(answer.lastOutput()).map(reached -> {
@@ -97,7 +99,7 @@ final class FirmCalls {
 
     /** A trader without a firm gets an empty list. */
     private Reply accounts(Request request) {
-        Fields parameters = request.parameters();
+        Parameters parameters = request.parameters();
         Principal principal = request.principal();
         Optional<FirmMembership> member = accounts.membership(principal);
         Api.FirmAccounts page = new Api.FirmAccounts();
@@ -106,10 +108,10 @@ final class FirmCalls {
         }
         Firm firm = exchange.model()
                 .firms()
-                .get(member.map(FirmMembership::firm).orElseGet(() -> AccountAccess.number(parameters, "firm")));
-        String search = parameters.text("search", 36, "").toLowerCase(Locale.ROOT);
-        int after = (int) parameters.whole("after", 0, Integer.MAX_VALUE, 0);
-        int limit = parameters.pageLimit();
+                .get(member.map(FirmMembership::firm).orElseGet(() -> AccountAccess.number(parameters.firm())));
+        String search = parameters.search().text(36, "").toLowerCase(Locale.ROOT);
+        int after = parameters.after().intOr(0);
+        int limit = Pages.limit(parameters);
         List<Api.FirmAccount> found = firm.accounts().tailMap(after, false).values().stream()
                 .filter(account -> accounts.mayRead(principal, account.id()) && matches(account, search))
                 .limit(limit)

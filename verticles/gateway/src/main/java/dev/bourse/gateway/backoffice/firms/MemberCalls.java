@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.firms;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRole;
 import dev.bourse.gateway.backoffice.users.UsersFeature;
 import dev.bourse.gateway.call.AccountAccess;
@@ -12,11 +11,13 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Firm;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
@@ -57,21 +58,22 @@ final class MemberCalls {
     }
 
     private Future<Reply> add(Request request) {
+        var body = new Body.NewFirmMember(request.body());
         Firm firm = accounts.managedFirm(request);
         if (members(firm).count() >= MAX_MEMBERS) {
             throw Problem.of(ErrorCode.TOO_MANY_USERS, "A firm can have at most " + MAX_MEMBERS + " members");
         }
         return management
-                .createMember(request.body(), membership(firm, request.body()))
+                .createMember(body, membership(firm, body.role(), body.accounts()))
                 .map(user -> Reply.created(document(user)));
     }
 
     private Future<Reply> change(Request request) {
+        var body = new Body.FirmMemberChange(request.body());
         Firm firm = accounts.managedFirm(request);
-        FirmMembership membership = membership(firm, request.body());
-        boolean keepsAccounts = !request.body().has("accounts")
-                && !request.body().flag("allAccounts")
-                && membership.role() != FirmRole.ADMIN;
+        FirmMembership membership = membership(firm, body.role(), body.accounts());
+        boolean keepsAccounts =
+                !body.accounts().isPresent() && !body.allAccounts().flag() && membership.role() != FirmRole.ADMIN;
         return management
                 .changes()
                 .change(
@@ -90,22 +92,22 @@ final class MemberCalls {
                 member(accounts.managedFirm(request), request).createdMillis());
     }
 
-    private static FirmMembership membership(Firm firm, Fields body) {
-        FirmRole role = body.choice("role", List.of(FirmRole.values()));
-        Set<Integer> restricted = body.wholes("accounts", 1, Integer.MAX_VALUE).stream()
+    private static FirmMembership membership(Firm firm, Field roleField, Field accountIds) {
+        FirmRole role = roleField.choice(List.of(FirmRole.values()));
+        Set<Integer> restricted = accountIds.wholes(1, Integer.MAX_VALUE).stream()
                 .map(Long::intValue)
                 .collect(Collectors.toSet());
         if (!firm.accounts().keySet().containsAll(restricted)) {
-            throw body.invalid("accounts", "a list of accounts that belong to firm " + firm.id());
+            throw accountIds.invalid("a list of accounts that belong to firm " + firm.id());
         }
         if (role == FirmRole.ADMIN && !restricted.isEmpty()) {
-            throw body.invalid("accounts", "absent for the admin role, which can access all accounts");
+            throw accountIds.invalid("absent for the admin role, which can access all accounts");
         }
         return new FirmMembership(firm.id(), role, restricted);
     }
 
     private User member(Firm firm, Request request) {
-        String name = request.parameters().text("user", 64);
+        String name = request.parameters().user().text();
         return users.user(name)
                 .filter(user -> belongsTo(user, firm))
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_USER, "The firm has no member " + name)

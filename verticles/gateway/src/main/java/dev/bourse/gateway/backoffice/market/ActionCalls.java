@@ -4,18 +4,22 @@ import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.ActionState;
 import dev.bourse.exchange.state.CorporateAction;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -23,20 +27,14 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** Lists splits, dividends and changes of symbols. Operators schedule and cancel them. */
 final class ActionCalls {
-    private static final String CASH_IN_LIEU = "cashInLieuPrice";
     private static final List<ActionKind> KINDS =
             List.of(ActionKind.SPLIT, ActionKind.DIVIDEND, ActionKind.SYMBOL_CHANGE);
     private static final List<ActionState> STATES =
             List.of(ActionState.SCHEDULED, ActionState.APPLIED, ActionState.CANCELLED, ActionState.FAILED);
-    private static final Map<ActionKind, List<String>> FIELDS = Map.of(
-            ActionKind.SPLIT, List.of("newShares", "oldShares", CASH_IN_LIEU),
-            ActionKind.DIVIDEND, List.of("amount"),
-            ActionKind.SYMBOL_CHANGE, List.of("newSymbol"));
     /** A page with a filter ends after this many actions, even if few of them have matched. */
     private static final int MAX_SEARCHED = 10_000;
 
@@ -48,17 +46,17 @@ final class ActionCalls {
 
     void addTo(Calls calls) {
         calls.put(Call.CORPORATE_ACTIONS, request -> exchange.caughtUp().map(caughtUp -> list(request.parameters())))
-                .put(Call.SCHEDULE_ACTION, this::schedule)
-                .put(Call.CANCEL_ACTION, this::cancel);
+                .put(Call.SCHEDULE_CORPORATE_ACTION, this::schedule)
+                .put(Call.CANCEL_CORPORATE_ACTION, this::cancel);
     }
 
-    private Reply list(Fields parameters) {
+    private Reply list(Parameters parameters) {
         Predicate<CorporateAction> wanted = filter(parameters);
-        int limit = parameters.pageLimit();
+        int limit = Pages.limit(parameters);
         List<Api.CorporateAction> found = new ArrayList<>();
         int searched = 0;
         for (CorporateAction action :
-                exchange.model().actions().before(parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE))) {
+                exchange.model().actions().before(parameters.after().wholeOr(Long.MAX_VALUE))) {
             if (wanted.test(action)) {
                 found.add(document(action));
             }
@@ -70,15 +68,16 @@ final class ActionCalls {
     }
 
     /** A split or a dividend belongs to all instruments of its asset. */
-    private Predicate<CorporateAction> filter(Fields parameters) {
-        ActionState state = parameters.choice("status", STATES, ActionState.NULL_VAL);
-        long start = parameters.whole("startTime", 0, Long.MAX_VALUE, 0);
+    private Predicate<CorporateAction> filter(Parameters parameters) {
+        ActionState state = parameters.status().choice(STATES, ActionState.NULL_VAL);
+        long start = parameters.startTime().wholeOr(0);
         Predicate<CorporateAction> inState =
                 action -> (state == ActionState.NULL_VAL || action.state() == state) && action.timeMicros() >= start;
-        if (!parameters.has("symbol")) {
+        if (!parameters.symbol().isPresent()) {
             return inState;
         }
-        ListedInstrument instrument = exchange.model().listed(parameters.text("symbol", 16));
+        ListedInstrument instrument =
+                exchange.model().listed(parameters.symbol().text());
         return inState.and(action -> action.terms().kind() == ActionKind.SYMBOL_CHANGE
                 ? action.instrument() == instrument.id()
                 : action.asset() == instrument.base().id());
@@ -86,8 +85,8 @@ final class ActionCalls {
 
     /** The answer begins with the output that schedules the action, and may lack later ones. */
     private Future<Reply> schedule(Request request) {
-        Fields body = request.body();
-        ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
+        var body = new Body.NewCorporateAction(request.body());
+        ListedInstrument instrument = exchange.model().listed(body.symbol().text());
         int exDate = exDate(body);
         CorporateAction.Terms terms = terms(body, instrument);
         Future<Reply> scheduled =
@@ -110,37 +109,42 @@ final class ActionCalls {
     }
 
     private Future<Reply> cancel(Request request) {
-        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        long id = request.parameters().id().positive();
         return exchange.reply(
                 exchange.commands().cancelAction(id),
                 answer -> Reply.ok(document(exchange.model().actions().get(id))));
     }
 
     /** An action cannot be undone, so a missing date is an error and does not mean "now". */
-    private static int exDate(Fields body) {
-        if (body.flag("now")) {
-            if (body.has("exDate")) {
-                throw body.invalid("exDate", "absent if now is set");
+    private static int exDate(Body.NewCorporateAction body) {
+        if (body.now().flag()) {
+            if (body.exDate().isPresent()) {
+                throw body.exDate().invalid("absent if now is set");
             }
             return 0;
         }
         try {
-            long day = LocalDate.parse(body.text("exDate", 10)).toEpochDay();
+            long day = LocalDate.parse(body.exDate().text(10)).toEpochDay();
             if (day > 0) {
                 return Math.toIntExact(day);
             }
             throw Problem.of(ErrorCode.INVALID_EX_DATE).field("exDate");
         } catch (DateTimeException invalid) {
-            throw body.invalid("exDate", "a date such as 2027-03-15");
+            throw body.exDate().invalid("a date such as 2027-03-15");
         }
     }
 
-    CorporateAction.Terms terms(Fields body, ListedInstrument instrument) {
-        ActionKind kind = body.choice("type", KINDS);
+    CorporateAction.Terms terms(Body.NewCorporateAction body, ListedInstrument instrument) {
+        ActionKind kind = body.type().choice(KINDS);
         for (ActionKind other : KINDS) {
-            for (String field : FIELDS.getOrDefault(other, List.of())) {
-                if (other != kind && body.has(field)) {
-                    throw body.invalid(field, "absent with the type " + Fields.wireName(kind));
+            List<Field> fields = switch (other) {
+                case SPLIT -> List.of(body.newShares(), body.oldShares(), body.cashInLieuPrice());
+                case DIVIDEND -> List.of(body.amount());
+                case SYMBOL_CHANGE, NULL_VAL -> List.of(body.newSymbol());
+            };
+            for (Field field : fields) {
+                if (other != kind && field.isPresent()) {
+                    throw field.invalid("absent with the type " + Fields.wireName(kind));
                 }
             }
         }
@@ -148,61 +152,60 @@ final class ActionCalls {
             case SPLIT -> split(body, instrument);
             case DIVIDEND -> dividend(body, instrument);
             case SYMBOL_CHANGE, NULL_VAL ->
-                CorporateAction.Terms.symbolChange(NewInstrument.newSymbol(body, "newSymbol"));
+                CorporateAction.Terms.symbolChange(NewInstrument.newSymbol(body.newSymbol()));
         };
     }
 
-    private CorporateAction.Terms dividend(Fields body, ListedInstrument instrument) {
+    private CorporateAction.Terms dividend(Body.NewCorporateAction body, ListedInstrument instrument) {
         boolean tinyLots = instrument.lot().size().stripTrailingZeros().scale() > CorporateAction.DIVIDEND_DECIMALS;
         return tinyLots && exchange.model().version() >= 4
                 ? CorporateAction.Terms.blockDividend(
-                        forLots(CorporateAction.DIVIDEND_BLOCK, body, "amount", instrument))
-                : CorporateAction.Terms.dividend(forLots(1, body, "amount", instrument));
+                        forLots(CorporateAction.DIVIDEND_BLOCK, body.amount(), instrument))
+                : CorporateAction.Terms.dividend(forLots(1, body.amount(), instrument));
     }
 
-    private CorporateAction.Terms split(Fields body, ListedInstrument instrument) {
-        int newShares = (int) body.whole("newShares", 1, CorporateAction.MAX_SHARES);
-        int oldShares = (int) body.whole("oldShares", 1, CorporateAction.MAX_SHARES);
+    private CorporateAction.Terms split(Body.NewCorporateAction body, ListedInstrument instrument) {
+        int newShares = body.newShares().integer();
+        int oldShares = body.oldShares().integer();
         boolean fractions = newShares % oldShares != 0;
-        if (!body.has(CASH_IN_LIEU)) {
+        Field cashInLieu = body.cashInLieuPrice();
+        if (!cashInLieu.isPresent()) {
             if (fractions && exchange.isPrefunded()) {
                 throw Problem.of(
                                 ErrorCode.ACTION_NEEDS_PRICE,
                                 "%s is missing. A %d-for-%d split pays for fractions at this price per pre-split share"
-                                        .formatted(CASH_IN_LIEU, newShares, oldShares))
-                        .field(CASH_IN_LIEU);
+                                        .formatted(cashInLieu.name(), newShares, oldShares))
+                        .field(cashInLieu.name());
             }
             return CorporateAction.Terms.split(newShares, oldShares);
         }
         if (!fractions) {
-            throw body.invalid(CASH_IN_LIEU, "absent if newShares is a multiple of oldShares");
+            throw cashInLieu.invalid("absent if newShares is a multiple of oldShares");
         }
         if (exchange.model().version() < 4) {
-            throw Problem.of(ErrorCode.UPGRADE_INCOMPLETE).field(CASH_IN_LIEU);
+            throw Problem.of(ErrorCode.UPGRADE_INCOMPLETE).field(cashInLieu.name());
         }
-        long price = forLots(1, body, CASH_IN_LIEU, instrument);
+        long price = forLots(1, cashInLieu, instrument);
         if (price <= 0) {
-            throw body.invalid(CASH_IN_LIEU, "above 0");
+            throw cashInLieu.invalid("above 0");
         }
         return CorporateAction.Terms.split(newShares, oldShares, price);
     }
 
     /** The request has the amount for a share, and the exchange that for some lots. */
-    private static long forLots(int lots, Fields body, String field, ListedInstrument instrument) {
+    private static long forLots(int lots, Field field, ListedInstrument instrument) {
         int decimals = instrument.quote().decimals() + CorporateAction.DIVIDEND_DECIMALS;
         try {
-            return body.decimal(field)
+            return field.decimal()
                     .multiply(instrument.lot().times(lots))
                     .movePointRight(decimals)
                     .longValueExact();
         } catch (ArithmeticException unfit) {
-            throw body.invalid(
-                    field,
-                    "an amount within the price range whose value per lot is a multiple of "
-                            + BigDecimal.ONE
-                                    .movePointLeft(decimals)
-                                    .divide(BigDecimal.valueOf(lots))
-                                    .toPlainString());
+            throw field.invalid("an amount within the price range whose value per lot is a multiple of "
+                    + BigDecimal.ONE
+                            .movePointLeft(decimals)
+                            .divide(BigDecimal.valueOf(lots))
+                            .toPlainString());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.market;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.identity.Users;
@@ -9,6 +8,7 @@ import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ final class BookHashCalls {
                 Call.HASH_BOOK,
                 request -> hash(
                                 exchange.model()
-                                        .listed(request.parameters().text("symbol", 16))
+                                        .listed(request.parameters().symbol().text())
                                         .id(),
                                 users.party(request.principal().user(), request.address()))
                         .map(sequence -> Reply.ok(new Api.BookHashed().sequence(sequence))));

@@ -1,18 +1,19 @@
 package dev.bourse.gateway.backoffice.market;
 
 import dev.bourse.exchange.protocol.DayOverride;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.MarketPlan;
 import dev.bourse.gateway.model.MarketPlan.Planned;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.time.DateTimeException;
@@ -28,7 +29,6 @@ import java.util.stream.Collectors;
 final class CalendarCalls {
     private static final List<DayOverride> ACTIONS =
             List.of(DayOverride.OPEN, DayOverride.CLOSE, DayOverride.EXTEND, DayOverride.HOLIDAY);
-    private static final int MAX_REASON_LENGTH = 80;
     private static final int MAX_SECONDS = 86_400;
 
     private final ExchangeService exchange;
@@ -45,17 +45,17 @@ final class CalendarCalls {
     }
 
     private Future<Reply> override(Request request) {
-        Fields body = request.body();
-        DayOverride action = body.choice("action", ACTIONS);
-        String reason = body.text("reason", MAX_REASON_LENGTH);
+        var body = new Body.DayOverride(request.body());
+        DayOverride action = body.action().choice(ACTIONS);
+        String reason = body.reason().text();
         if (!reason.chars().allMatch(character -> character < 128)) {
-            throw body.invalid("reason", "ASCII text");
+            throw body.reason().invalid("ASCII text");
         }
         boolean later = action == DayOverride.EXTEND;
         boolean holiday = action == DayOverride.HOLIDAY;
-        rejectUnless(later, body, "seconds");
-        rejectUnless(holiday, body, "date");
-        long byMicros = later ? TimeUnit.SECONDS.toMicros(body.whole("seconds", 1, MAX_SECONDS)) : 0;
+        rejectUnless(later, body.seconds());
+        rejectUnless(holiday, body.date());
+        long byMicros = later ? TimeUnit.SECONDS.toMicros(body.seconds().whole(1, MAX_SECONDS)) : 0;
         int date = holiday ? Math.toIntExact(date(body).toEpochDay()) : 0;
         Future<Reply> changed = exchange.reply(
                 exchange.commands().overrideDay(action, date, byMicros, reason), answer -> Reply.ok(calendar()));
@@ -87,18 +87,18 @@ final class CalendarCalls {
         };
     }
 
-    private static void rejectUnless(boolean belongs, Fields body, String field) {
-        if (!belongs && body.has(field)) {
-            throw Problem.of(ErrorCode.UNKNOWN_FIELD, "This action does not accept the field " + field)
-                    .field(field);
+    private static void rejectUnless(boolean belongs, Field field) {
+        if (!belongs && field.isPresent()) {
+            throw Problem.of(ErrorCode.UNKNOWN_FIELD, "This action does not accept the field " + field.name())
+                    .field(field.name());
         }
     }
 
-    private static LocalDate date(Fields body) {
+    private static LocalDate date(Body.DayOverride body) {
         try {
-            return LocalDate.parse(body.text("date", 10));
+            return LocalDate.parse(body.date().text());
         } catch (DateTimeException invalid) {
-            throw body.invalid("date", "a date such as 2026-12-24");
+            throw body.date().invalid("a date such as 2026-12-24");
         }
     }
 

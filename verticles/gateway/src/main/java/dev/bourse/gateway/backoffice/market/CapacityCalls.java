@@ -1,8 +1,6 @@
 package dev.bourse.gateway.backoffice.market;
 
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.exchange.risk.Capacities;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
@@ -10,9 +8,11 @@ import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 import org.agrona.collections.Int2IntCounterMap;
 
@@ -45,19 +45,12 @@ final class CapacityCalls {
     private Future<?> known() {
         return exchange.model().maxima().isPresent()
                 ? Future.succeededFuture()
-                : exchange.submitAndApply(exchange.commands().setCapacities(field -> 0));
+                : exchange.submitAndApply(exchange.commands().setCapacities(new Body.Capacities(Fields.ABSENT)));
     }
 
     private Future<Reply> set(Request request) {
-        Fields body = request.body().notEmpty();
-        return exchange.change(
-                exchange.commands().setCapacities(field -> capacity(body, field)), RuleDocuments::capacities);
-    }
-
-    /** The new capacity, 0 to keep the current one. */
-    private static int capacity(Fields body, String field) {
-        int max = field.equals("idSeconds") ? Capacities.MAX_ID_SECONDS : Integer.MAX_VALUE;
-        return body.has(field) ? (int) body.whole(field, 1, max) : 0;
+        var body = new Body.Capacities(request.body().notEmpty());
+        return exchange.change(exchange.commands().setCapacities(body), RuleDocuments::capacities);
     }
 
     private static Api.CapacitiesUsed used(ReadModel model) {

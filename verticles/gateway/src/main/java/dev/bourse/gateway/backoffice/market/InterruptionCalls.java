@@ -2,18 +2,20 @@ package dev.bourse.gateway.backoffice.market;
 
 import dev.bourse.exchange.risk.AuctionDurations;
 import dev.bourse.exchange.risk.BreakerRules;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Commands;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.PartialUpdate;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 
 /** Reads and changes the circuit breaker, and the durations of the auctions of instruments. */
@@ -39,23 +41,24 @@ final class InterruptionCalls {
      * @param resumes whether the body asks for continuous trading
      * @param resuming how a body would ask for that
      */
-    static boolean skipsAuction(Fields body, boolean resumes, String resuming) {
-        if (body.flag("immediately") && !resumes) {
-            throw body.invalid("immediately", "false except with " + resuming);
+    static boolean skipsAuction(Field immediately, boolean resumes, String resuming) {
+        if (immediately.flag() && !resumes) {
+            throw immediately.invalid("false except with " + resuming);
         }
-        return body.flag("immediately");
+        return immediately.flag();
     }
 
     /** The command that sets the durations in a body. */
-    static byte[] durations(Commands commands, ListedInstrument instrument, Fields body) {
+    static byte[] durations(Commands commands, ListedInstrument instrument, Fields fields) {
+        var body = new Body.Durations(fields);
         AuctionDurations low = AuctionDurations.LOWEST;
         AuctionDurations high = AuctionDurations.HIGHEST;
         AuctionDurations change = new AuctionDurations(
-                PartialUpdate.whole(body, "auctionSeconds", low.auctionSeconds(), high.auctionSeconds()),
-                PartialUpdate.whole(body, "extensionSeconds", low.extensionSeconds(), high.extensionSeconds()),
-                PartialUpdate.whole(body, "reopeningSeconds", low.reopeningSeconds(), high.reopeningSeconds()),
-                PartialUpdate.whole(body, "randomEndSeconds", low.randomEndSeconds(), high.randomEndSeconds()),
-                PartialUpdate.whole(body, "calmSeconds", low.calmSeconds(), high.calmSeconds()));
+                PartialUpdate.whole(body.auctionSeconds(), low.auctionSeconds(), high.auctionSeconds()),
+                PartialUpdate.whole(body.extensionSeconds(), low.extensionSeconds(), high.extensionSeconds()),
+                PartialUpdate.whole(body.reopeningSeconds(), low.reopeningSeconds(), high.reopeningSeconds()),
+                PartialUpdate.whole(body.randomEndSeconds(), low.randomEndSeconds(), high.randomEndSeconds()),
+                PartialUpdate.whole(body.calmSeconds(), low.calmSeconds(), high.calmSeconds()));
         return commands.setDurations(instrument.id(), change);
     }
 
@@ -65,19 +68,19 @@ final class InterruptionCalls {
     }
 
     private Future<Reply> setCircuitBreaker(Request request) {
-        Fields body = request.body().notEmpty();
+        var body = new Body.BreakerRules(request.body().notEmpty());
         BreakerRules change = new BreakerRules(
-                PartialUpdate.whole(body, "level1Bps", 1, FULL_BPS),
-                PartialUpdate.whole(body, "level2Bps", 1, FULL_BPS),
-                PartialUpdate.whole(body, "level3Bps", 1, FULL_BPS),
-                PartialUpdate.whole(body, "haltSeconds", 1, BreakerRules.MAX_SECONDS),
-                PartialUpdate.whole(body, "cutoffSeconds", 0, BreakerRules.MAX_SECONDS));
+                PartialUpdate.whole(body.level1Bps(), 1, FULL_BPS),
+                PartialUpdate.whole(body.level2Bps(), 1, FULL_BPS),
+                PartialUpdate.whole(body.level3Bps(), 1, FULL_BPS),
+                PartialUpdate.whole(body.haltSeconds(), 1, BreakerRules.MAX_SECONDS),
+                PartialUpdate.whole(body.cutoffSeconds(), 0, BreakerRules.MAX_SECONDS));
         return exchange.change(exchange.commands().setCircuitBreaker(change), RuleDocuments::breakerRules);
     }
 
     private Future<Reply> setIndexWeight(Request request) {
         ListedInstrument instrument = instrument(request);
-        int weight = (int) request.body().whole("weight", 0, BreakerRules.MAX_WEIGHT);
+        int weight = (int) new Body.IndexWeight(request.body()).weight().whole(0, BreakerRules.MAX_WEIGHT);
         return exchange.change(
                         exchange.commands().setIndexWeight(instrument.id(), weight),
                         answer -> RuleDocuments.indexWeight(answer, instrument))
@@ -96,6 +99,6 @@ final class InterruptionCalls {
     }
 
     private ListedInstrument instrument(Request request) {
-        return exchange.model().listed(request.parameters().text("symbol", 16));
+        return exchange.model().listed(request.parameters().symbol().text());
     }
 }

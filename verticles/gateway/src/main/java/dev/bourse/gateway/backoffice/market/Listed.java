@@ -1,13 +1,13 @@
 package dev.bourse.gateway.backoffice.market;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.platform.request.Call;
 import io.vertx.core.json.JsonObject;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,14 +54,15 @@ record Listed(JsonObject fixed, Map<Call, JsonObject> rules) {
         JsonObject document =
                 Documents.instrument(instrument, model, /* prefunded= */ true).json();
         JsonObject all = RuleDocuments.rules(instrument).json();
-        Map<Call, JsonObject> rules = new EnumMap<>(Call.class);
-        rules.put(Call.SET_TICKS, JsonObject.of("tickSize", document.getValue("tickSize")));
-        rules.put(Call.SET_FEES, all.getJsonObject("fees"));
-        rules.put(Call.SET_MATCHING_POLICY, JsonObject.of("matchingPolicy", document.getValue("matchingPolicy")));
+        // A market file applies its rules in this order.
+        Map<Call, JsonObject> rules = new LinkedHashMap<>();
+        rules.put(Call.SET_MARGIN_TERMS, all.getJsonObject("margin"));
         rules.put(Call.SET_LIMITS, all.getJsonObject("limits"));
         rules.put(Call.SET_BOUNDS, all.getJsonObject("bounds"));
+        rules.put(Call.SET_TICKS, JsonObject.of("tickSize", document.getValue("tickSize")));
+        rules.put(Call.SET_FEES, all.getJsonObject("fees"));
         rules.put(Call.SET_DURATIONS, all.getJsonObject("durations"));
-        rules.put(Call.SET_MARGIN_TERMS, all.getJsonObject("margin"));
+        rules.put(Call.SET_MATCHING_POLICY, JsonObject.of("matchingPolicy", document.getValue("matchingPolicy")));
         rules.put(Call.SET_PRICE_BAND, all.getJsonObject("priceBand", new JsonObject()));
         document.fieldNames().retainAll(List.of("base", "quote", "lotSize"));
         return new Listed(document, rules);

@@ -6,7 +6,6 @@ import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
@@ -14,10 +13,11 @@ import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Commands;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,15 +51,15 @@ final class MarketCalls {
     }
 
     private Future<Reply> addAsset(Request request) {
-        Fields body = request.body();
+        var body = new Body.Asset(request.body());
         return exchange.reply(
                 addAsset(exchange.commands(), body),
-                answer -> Reply.created(document(NewInstrument.asset(body, "symbol", exchange.model()))));
+                answer -> Reply.created(document(NewInstrument.asset(body.symbol(), exchange.model()))));
     }
 
     /** The command that adds the asset in a body. */
-    static byte[] addAsset(Commands commands, Fields body) {
-        return commands.addAsset((int) body.whole("decimals", 0, 18), NewInstrument.symbol(body, "symbol"));
+    static byte[] addAsset(Commands commands, Body.Asset body) {
+        return commands.addAsset(body.decimals().integer(), NewInstrument.symbol(body.symbol()));
     }
 
     static Api.Asset document(Asset asset) {
@@ -67,9 +67,10 @@ final class MarketCalls {
     }
 
     private Future<Reply> addInstrument(Request request) {
-        String symbol = NewInstrument.newSymbol(request.body(), "symbol");
-        NewInstrument terms = NewInstrument.of(request.body(), exchange.model());
-        MatchingPolicy policy = NewInstrument.matchingPolicy(request.body());
+        var body = new Body.NewInstrument(request.body());
+        String symbol = NewInstrument.newSymbol(body.symbol());
+        NewInstrument terms = NewInstrument.of(body, exchange.model());
+        MatchingPolicy policy = NewInstrument.matchingPolicy(body.matchingPolicy());
         Supplier<ListedInstrument> listed = () -> exchange.model().listed(symbol);
         Function<byte[], Future<Reply>> send =
                 command -> exchange.reply(command, answer -> Reply.created(document(listed.get())));
@@ -94,12 +95,14 @@ final class MarketCalls {
     }
 
     private Future<Reply> changePhase(Request request) {
+        var body = new Body.PhaseChange(request.body());
         ListedInstrument instrument =
-                exchange.model().listed(request.parameters().text("symbol", 16));
-        Phase phase = request.body().choice("phase", PHASES);
-        byte[] command = InterruptionCalls.skipsAuction(request.body(), phase == Phase.CONTINUOUS, "phase: continuous")
-                ? exchange.commands().changePhaseImmediately(instrument.id(), phase)
-                : exchange.commands().changePhase(instrument.id(), phase);
+                exchange.model().listed(request.parameters().symbol().text());
+        Phase phase = body.phase().choice(PHASES);
+        byte[] command =
+                InterruptionCalls.skipsAuction(body.immediately(), phase == Phase.CONTINUOUS, "phase: continuous")
+                        ? exchange.commands().changePhaseImmediately(instrument.id(), phase)
+                        : exchange.commands().changePhase(instrument.id(), phase);
         return exchange.reply(command, answer -> Reply.ok(document(instrument)));
     }
 

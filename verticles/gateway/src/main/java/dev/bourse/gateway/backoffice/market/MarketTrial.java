@@ -8,7 +8,6 @@ import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Commands;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.config.MarketFile;
@@ -16,6 +15,8 @@ import dev.bourse.platform.config.MarketFile.Entry;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Schema;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -96,21 +97,22 @@ final class MarketTrial {
     }
 
     private void asset(Entry entry) {
-        Body asset = new Body(label(Listed.Kind.ASSET, entry), entry, "Asset", List.of(APPROVAL_LIMIT));
-        boolean listed = isNew(asset) && asset.attempt(fields -> apply(MarketCalls.addAsset(commands, fields)));
+        Section asset = new Section(label(Listed.Kind.ASSET, entry), entry, "Asset", List.of(APPROVAL_LIMIT));
+        boolean listed =
+                isNew(asset) && asset.attempt(fields -> apply(MarketCalls.addAsset(commands, new Body.Asset(fields))));
         Entry amount = asset.entries.get(APPROVAL_LIMIT);
         if (amount != null) {
             Entry asBody = new Entry(amount.line(), Map.of("amount", amount));
             asset.rules(APPROVAL_LIMIT, asBody, "ApprovalLimit", listed, body -> {
                 Asset added = model.asset(asset.symbol()).orElseThrow();
-                return commands.setApprovalLimit(added.id(), added.step().count("amount", body.value("amount")));
+                return commands.setApprovalLimit(added.id(), added.step().count(new Body.ApprovalLimit(body).amount()));
             });
         }
         keep(Listed.Kind.ASSET, asset);
     }
 
     private void instrument(Entry entry) {
-        Body body = new Body(
+        Section body = new Section(
                 label(Listed.Kind.INSTRUMENT, entry),
                 entry,
                 "NewInstrument",
@@ -155,10 +157,10 @@ final class MarketTrial {
     }
 
     /** The rates depend on each other, so they are tried together. */
-    private void margin(Body instrument, boolean listed) {
+    private void margin(Section instrument, boolean listed) {
         Entry entry = instrument.entries.get(MARGIN);
         if (entry != null) {
-            Body terms = new Body(instrument.label + ", " + MARGIN, entry, "MarginTerms", List.of());
+            Section terms = new Section(instrument.label + ", " + MARGIN, entry, "MarginTerms", List.of());
             instrument.named.addAll(terms.named);
             if (listed) {
                 terms.attempt(
@@ -168,18 +170,19 @@ final class MarketTrial {
     }
 
     private void list(Fields fields) {
-        NewInstrument terms = NewInstrument.of(fields, model);
+        var body = new Body.NewInstrument(fields);
+        NewInstrument terms = NewInstrument.of(body, model);
         // The instrument already exists if this is a retry after one of the later commands was rejected.
         if (model.instrument(terms.symbol()).isEmpty()) {
             apply(commands.addInstrument(terms));
         }
         ListedInstrument instrument = model.listed(terms.symbol());
         apply(commands.setFees(instrument.id(), terms));
-        apply(commands.setMatchingPolicy(instrument.id(), NewInstrument.matchingPolicy(fields)));
+        apply(commands.setMatchingPolicy(instrument.id(), NewInstrument.matchingPolicy(body.matchingPolicy())));
         apply(RuleCalls.priceBand(commands, instrument, fields));
     }
 
-    private boolean isNew(Body body) {
+    private boolean isNew(Section body) {
         Integer first = body.values.containsKey("symbol") ? lines.putIfAbsent(body.label, body.line) : null;
         if (first != null) {
             body.fault("symbol", "the symbol is already defined on line " + first);
@@ -187,7 +190,7 @@ final class MarketTrial {
         return first == null;
     }
 
-    private void keep(Listed.Kind kind, Body body) {
+    private void keep(Listed.Kind kind, Section body) {
         if (faults.isEmpty()) {
             Listed wanted = Listed.find(model, kind, body.symbol()).orElseThrow();
             listings.add(new Listing(kind, body.symbol(), body.line, body.values, wanted, body.named));
@@ -223,7 +226,7 @@ final class MarketTrial {
     }
 
     /** A mapping of the file as the body of a call. It has the values that the contract allows. */
-    private final class Body {
+    private final class Section {
         final String label;
         final int line;
         final Map<String, Entry> entries;
@@ -235,7 +238,7 @@ final class MarketTrial {
          * @param schema the name of the body's schema in the contract
          * @param nested further fields, which are bodies of other calls
          */
-        Body(String label, Entry entry, String schema, List<String> nested) {
+        Section(String label, Entry entry, String schema, List<String> nested) {
             this.label = label;
             line = entry.line();
             entries = entry.fields().orElse(Map.of());
@@ -316,7 +319,7 @@ final class MarketTrial {
             if (entry == null) {
                 return;
             }
-            Body rules = new Body(label + ", " + name, entry, schema, List.of());
+            Section rules = new Section(label + ", " + name, entry, schema, List.of());
             rules.values.forEach((field, value) -> {
                 try {
                     if (!named.add(field)) {

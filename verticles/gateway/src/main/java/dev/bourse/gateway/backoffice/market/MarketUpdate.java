@@ -1,9 +1,7 @@
 package dev.bourse.gateway.backoffice.market;
 
 import dev.bourse.exchange.protocol.Phase;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.backoffice.market.MarketDefinition.Listing;
 import dev.bourse.gateway.backoffice.store.MarketStore;
 import dev.bourse.gateway.call.Calls;
@@ -11,13 +9,15 @@ import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

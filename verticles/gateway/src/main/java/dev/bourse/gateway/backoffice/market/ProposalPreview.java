@@ -16,8 +16,9 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Fields;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,9 @@ public final class ProposalPreview {
     }
 
     /** The payout of a corporate action request, empty if it names no amount. Throws if its terms are invalid. */
-    public Optional<Api.ActionPayout> payout(Fields body) {
-        ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
+    public Optional<Api.ActionPayout> payout(Fields fields) {
+        var body = new Body.NewCorporateAction(fields);
+        ListedInstrument instrument = exchange.model().listed(body.symbol().text());
         CorporateAction.Terms terms = new ActionCalls(exchange).terms(body, instrument);
         if (terms.amount() == 0) {
             return Optional.empty();
@@ -78,13 +80,14 @@ public final class ProposalPreview {
     }
 
     /** What accounts lack for the correction in a request, or for a bust if it has neither price nor quantity. */
-    public List<Api.TradeShortfall> shortfalls(ExchangeTrade trade, Fields body) {
+    public List<Api.TradeShortfall> shortfalls(ExchangeTrade trade, Fields fields) {
+        var body = new Body.TradeCorrection(fields);
         ListedInstrument instrument =
                 exchange.model().instrument(trade.instrument()).orElseThrow();
         ExchangeTrade.Terms now = exchange.model().amended().terms(trade, true);
-        long price = body.has("price") ? body.steps("price", instrument.tick()) : now.price();
-        long kept = body.has("price") ? now.quantity() : 0;
-        long lots = body.has("quantity") ? body.steps("quantity", instrument.lot()) : kept;
+        long price = instrument.tick().positiveCount(body.price(), now.price());
+        long kept = body.price().isPresent() ? now.quantity() : 0;
+        long lots = instrument.lot().positiveCount(body.quantity(), kept);
         long exact = Money.multiply(price, lots, instrument.tickQuoteUnits());
         if (now.quantity() == 0 || lots > trade.buyer().terms().quantity() || exact == Money.OVERFLOW) {
             return List.of();

@@ -5,7 +5,6 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.state.Timelines;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
@@ -15,7 +14,6 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.FeeFields;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.NewTicks;
 import dev.bourse.gateway.order.OrderReader;
@@ -24,6 +22,10 @@ import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 
 /**
@@ -72,9 +74,9 @@ final class RuleCalls {
     }
 
     private Future<Reply> haltMarket(Request request) {
-        Fields body = request.body();
-        boolean halted = body.flag("halted");
-        byte[] command = InterruptionCalls.skipsAuction(body, !halted, "halted: false")
+        var body = new Body.HaltChange(request.body());
+        boolean halted = body.halted().flag();
+        byte[] command = InterruptionCalls.skipsAuction(body.immediately(), !halted, "halted: false")
                 ? exchange.commands().resumeMarketImmediately()
                 : exchange.commands().haltMarket(halted);
         return exchange.change(command, RuleDocuments::halt);
@@ -93,13 +95,14 @@ final class RuleCalls {
     }
 
     /** The command that sets the limits in a body. */
-    static byte[] limits(Commands commands, ListedInstrument instrument, Fields body) {
+    static byte[] limits(Commands commands, ListedInstrument instrument, Fields fields) {
+        var body = new Body.Limits(fields);
         return commands.setLimits(
                 instrument.id(),
-                PartialUpdate.limit(body, "maxOrderQuantity", instrument.lot()),
-                PartialUpdate.limit(body, "maxOrderValue", instrument.quote().step()),
-                PartialUpdate.limit(body, "maxPosition", instrument.lot()),
-                PartialUpdate.limit(body, "maxDayVolume", instrument.lot()));
+                PartialUpdate.limit(body.maxOrderQuantity(), instrument.lot()),
+                PartialUpdate.limit(body.maxOrderValue(), instrument.quote().step()),
+                PartialUpdate.limit(body.maxPosition(), instrument.lot()),
+                PartialUpdate.limit(body.maxDayVolume(), instrument.lot()));
     }
 
     private Future<Reply> setBounds(Request request) {
@@ -110,39 +113,40 @@ final class RuleCalls {
     }
 
     /** The command that sets the bounds in a body. */
-    static byte[] bounds(Commands commands, ListedInstrument instrument, Fields body) {
+    static byte[] bounds(Commands commands, ListedInstrument instrument, Fields fields) {
+        var body = new Body.Bounds(fields);
         long minValue =
-                PartialUpdate.limit(body, "minOrderValue", instrument.quote().step());
+                PartialUpdate.limit(body.minOrderValue(), instrument.quote().step());
         Bounds low = Bounds.LOWEST;
         Bounds high = Bounds.HIGHEST;
         Bounds change = new Bounds(
                 minValue == CommandWriter.KEEP ? minValue : Math.max(0, minValue),
-                PartialUpdate.whole(body, "maxIcebergParts", low.maxIcebergParts(), high.maxIcebergParts()),
-                PartialUpdate.whole(body, "maxTrailingStops", low.maxTrailingStops(), high.maxTrailingStops()),
-                PartialUpdate.whole(body, "maxTrades", low.maxTrades(), high.maxTrades()),
-                PartialUpdate.whole(body, "maxRoundOrders", low.maxRoundOrders(), high.maxRoundOrders()),
-                count(body, "maxOpenOrders", high.maxOpenOrders()),
-                count(body, "maxStopOrders", high.maxStopOrders()),
-                count(body, "maxOcoOrders", high.maxOcoOrders()),
-                count(body, "maxIcebergOrders", high.maxIcebergOrders()),
-                flag(body, "exemptMarketOrders"),
-                flag(body, "queueOrders"));
+                PartialUpdate.whole(body.maxIcebergParts(), low.maxIcebergParts(), high.maxIcebergParts()),
+                PartialUpdate.whole(body.maxTrailingStops(), low.maxTrailingStops(), high.maxTrailingStops()),
+                PartialUpdate.whole(body.maxTrades(), low.maxTrades(), high.maxTrades()),
+                PartialUpdate.whole(body.maxRoundOrders(), low.maxRoundOrders(), high.maxRoundOrders()),
+                count(body.maxOpenOrders(), high.maxOpenOrders()),
+                count(body.maxStopOrders(), high.maxStopOrders()),
+                count(body.maxOcoOrders(), high.maxOcoOrders()),
+                count(body.maxIcebergOrders(), high.maxIcebergOrders()),
+                flag(body.exemptMarketOrders()),
+                flag(body.queueOrders()));
         return commands.setBounds(instrument.id(), change);
     }
 
-    private static int flag(Fields body, String name) {
-        return body.flag(name) ? 1 : body.has(name) ? Bounds.OFF : 0;
+    private static int flag(Field field) {
+        return field.flag() ? 1 : field.isPresent() ? Bounds.OFF : 0;
     }
 
     /** A bound that counts orders. {@code null} removes it. */
-    private static int count(Fields body, String name, int max) {
-        return body.has(name) ? (int) body.whole(name, 1, max) : body.all().containsKey(name) ? Bounds.OFF : 0;
+    private static int count(Field field, int max) {
+        return field.isPresent() ? (int) field.whole(1, max) : field.isSent() ? Bounds.OFF : 0;
     }
 
     private Future<Reply> setTicks(Request request) {
         ListedInstrument instrument =
-                exchange.model().tradable(request.parameters().text("symbol", 16));
-        NewTicks ticks = NewTicks.of(request.body(), instrument);
+                exchange.model().tradable(request.parameters().symbol().text());
+        NewTicks ticks = NewTicks.of(new Body.Ticks(request.body()), instrument);
         return exchange.change(
                 exchange.commands().setTicks(instrument.id(), ticks),
                 answer -> RuleDocuments.ticks(answer, instrument));
@@ -150,18 +154,18 @@ final class RuleCalls {
 
     private Future<Reply> setFees(Request request) {
         ListedInstrument instrument = instrument(request);
-        Fields body = request.body().notEmpty();
+        var body = new Body.Fees(request.body().notEmpty());
         FeeAsset asset = FeeFields.asset(
                 body,
                 instrument.feeAsset(),
-                FeeFields.maker(body, instrument.fees().makerPpm()),
+                FeeFields.maker(body.makerFeeBps(), instrument.fees().makerPpm()),
                 instrument.baseUnits(1));
-        boolean setsAsset = body.all().containsKey("feeAsset");
+        boolean setsAsset = body.feeAsset().isSent();
         byte[] command = exchange.commands()
                 .setFees(
                         instrument.id(),
-                        FeeFields.maker(body, CommandWriter.KEEP_INT),
-                        FeeFields.taker(body, CommandWriter.KEEP_INT),
+                        FeeFields.maker(body.makerFeeBps(), CommandWriter.KEEP_INT),
+                        FeeFields.taker(body.takerFeeBps(), CommandWriter.KEEP_INT),
                         setsAsset ? asset : FeeAsset.NULL_VAL);
         return exchange.change(command, answer -> RuleDocuments.fees(answer, instrument));
     }
@@ -174,15 +178,16 @@ final class RuleCalls {
     }
 
     /** The command that sets the margin terms in a body, and keeps the others. */
-    static byte[] marginTerms(Commands commands, ListedInstrument instrument, Fields body) {
+    static byte[] marginTerms(Commands commands, ListedInstrument instrument, Fields fields) {
+        var body = new Body.MarginTerms(fields);
         MarginTerms old = instrument.marginTerms();
         MarginTerms terms = new MarginTerms(
-                (int) body.whole("initialBps", 0, FULL_BPS, old.initialBps()),
-                (int) body.whole("maintenanceBps", 0, FULL_BPS, old.maintenanceBps()),
-                (int) body.whole("shortInitialBps", 0, MarginTerms.MAX_SHORT_BPS, old.shortInitialBps()),
-                (int) body.whole("shortMaintenanceBps", 0, MarginTerms.MAX_SHORT_BPS, old.shortMaintenanceBps()),
-                body.has("minimumPerShare")
-                        ? instrument.quote().step().count("minimumPerShare", body.value("minimumPerShare"))
+                (int) body.initialBps().whole(0, FULL_BPS, old.initialBps()),
+                (int) body.maintenanceBps().whole(0, FULL_BPS, old.maintenanceBps()),
+                (int) body.shortInitialBps().whole(0, MarginTerms.MAX_SHORT_BPS, old.shortInitialBps()),
+                (int) body.shortMaintenanceBps().whole(0, MarginTerms.MAX_SHORT_BPS, old.shortMaintenanceBps()),
+                body.minimumPerShare().isPresent()
+                        ? instrument.quote().step().count(body.minimumPerShare())
                         : old.minimumPerShare());
         requireAtMost("maintenanceBps", terms.maintenanceBps(), "initialBps", terms.initialBps());
         requireAtMost("shortMaintenanceBps", terms.shortMaintenanceBps(), "shortInitialBps", terms.shortInitialBps());
@@ -200,10 +205,9 @@ final class RuleCalls {
 
     private Future<Reply> setMatchingPolicy(Request request) {
         ListedInstrument instrument = instrument(request);
+        var body = new Body.MatchingPolicySet(request.body().notEmpty());
         byte[] command = exchange.commands()
-                .setMatchingPolicy(
-                        instrument.id(),
-                        NewInstrument.matchingPolicy(request.body().notEmpty()));
+                .setMatchingPolicy(instrument.id(), NewInstrument.matchingPolicy(body.matchingPolicy()));
         return exchange.change(command, answer -> RuleDocuments.matchingPolicy(answer, instrument));
     }
 
@@ -215,18 +219,17 @@ final class RuleCalls {
     }
 
     /** The command that sets the price band in a body. */
-    static byte[] priceBand(Commands commands, ListedInstrument instrument, Fields body) {
-        boolean hasReference = body.all().containsKey("referencePrice");
-        long reference = hasReference
-                ? instrument.tick().count("referencePrice", body.value("referencePrice"))
-                : CommandWriter.KEEP;
+    static byte[] priceBand(Commands commands, ListedInstrument instrument, Fields fields) {
+        var body = new Body.PriceBand(fields);
+        boolean hasReference = body.referencePrice().isSent();
+        long reference = hasReference ? instrument.tick().count(body.referencePrice()) : CommandWriter.KEEP;
         if (hasReference && reference == 0) {
-            throw body.invalid("referencePrice", "a price above 0");
+            throw body.referencePrice().invalid("a price above 0");
         }
         return commands.setPriceBand(
                 instrument.id(),
-                PartialUpdate.distance(body, "bandBps", FULL_BPS),
-                PartialUpdate.distance(body, "collarBps", FULL_BPS),
+                PartialUpdate.distance(body.bandBps(), FULL_BPS),
+                PartialUpdate.distance(body.collarBps(), FULL_BPS),
                 reference);
     }
 
@@ -246,6 +249,6 @@ final class RuleCalls {
     }
 
     private ListedInstrument instrument(Request request) {
-        return exchange.model().listed(request.parameters().text("symbol", 16));
+        return exchange.model().listed(request.parameters().symbol().text());
     }
 }

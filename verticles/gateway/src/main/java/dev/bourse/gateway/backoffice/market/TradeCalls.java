@@ -7,7 +7,6 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.state.AmendedTrades;
 import dev.bourse.exchange.state.ExchangeTrade;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.RecordedTrades;
@@ -17,12 +16,14 @@ import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.Future;
 
 /** Shows a trade to operators, and cancels or corrects it. A change names the revision, so it can be repeated. */
@@ -44,35 +45,37 @@ final class TradeCalls {
     }
 
     private Future<ExchangeTrade> find(Request request) {
-        return trades.find(request.parameters().whole("execution", 1, Long.MAX_VALUE));
+        return trades.find(request.parameters().execution().positive());
     }
 
-    private Future<Reply> correct(ExchangeTrade trade, Fields body) {
+    private Future<Reply> correct(ExchangeTrade trade, Fields fields) {
+        var body = new Body.TradeCorrection(fields);
         ListedInstrument instrument = instrument(trade);
         ExchangeTrade.Terms now = exchange.model().amended().terms(trade, true);
-        if (!body.has("price") && !body.has("quantity")) {
-            body.require("price");
+        if (!body.price().isPresent() && !body.quantity().isPresent()) {
+            body.price().require();
         }
         if (now.quantity() == 0) {
             throw Rejections.problem(RejectReason.TRADE_CANCELLED);
         }
-        instrument.requireOnGrid("price", body.all().get("price"));
-        long price = body.has("price") ? body.steps("price", instrument.tick()) : now.price();
-        long lots = body.has("quantity") ? body.steps("quantity", instrument.lot()) : now.quantity();
+        instrument.requireOnGrid("price", body.price().orNull());
+        long price = instrument.tick().positiveCount(body.price(), now.price());
+        long lots = instrument.lot().positiveCount(body.quantity(), now.quantity());
         long matched = trade.buyer().terms().quantity();
         if (lots > matched) {
-            throw body.invalid(
-                    "quantity", "at most the matched " + instrument.lot().text(matched));
+            throw body.quantity()
+                    .invalid("at most the matched " + instrument.lot().text(matched));
         }
         return amend(trade, body, price, lots);
     }
 
-    private Future<Reply> amend(ExchangeTrade trade, Fields body, long price, long lots) {
-        String reason = body.text("reason", MAX_REASON_LENGTH);
+    private Future<Reply> amend(ExchangeTrade trade, Fields fields, long price, long lots) {
+        var body = new Body.TradeCancellation(fields);
+        String reason = body.reason().text(MAX_REASON_LENGTH);
         if (!reason.matches("[ -~]*") || reason.isBlank()) {
-            throw body.invalid("reason", "printable ASCII text");
+            throw body.reason().invalid("printable ASCII text");
         }
-        int revision = (int) body.whole("revision", 0, Integer.MAX_VALUE, 0);
+        int revision = body.revision().intOr(0);
         return exchange.submitAndApply(exchange.commands().amendTrade(trade, revision, price, lots, reason))
                 .map(answer -> {
                     RejectReason rejection =

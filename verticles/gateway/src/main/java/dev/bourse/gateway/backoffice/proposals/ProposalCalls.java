@@ -2,7 +2,6 @@ package dev.bourse.gateway.backoffice.proposals;
 
 import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.backoffice.market.ProposalPreview;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
@@ -17,7 +16,6 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.TradeDocuments;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Contract;
@@ -26,6 +24,10 @@ import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -39,7 +41,6 @@ import java.util.Objects;
  * proposal, the approval, and the call itself in the proposer's name. Runs on the gateway's context.
  */
 final class ProposalCalls {
-    private static final int MAX_PATH_LENGTH = 256;
 
     private final Calls calls;
     private final Users users;
@@ -77,26 +78,26 @@ final class ProposalCalls {
     }
 
     private Future<Reply> propose(Request request) {
-        Fields fields = request.body();
-        String method = fields.text("method", MAX_PATH_LENGTH);
-        String path = fields.text("path", MAX_PATH_LENGTH);
-        Fields body = fields.fields("body");
+        var fields = new Body.NewProposal(request.body());
+        String method = fields.method().string();
+        String path = fields.path().text();
+        Fields body = fields.body().fields();
         Contract.Target target = calls.contract()
                 .target(method, path)
                 .filter(found ->
                         Call.of(found.operation()).filter(guarded::containsKey).isPresent())
                 .orElseThrow(
-                        () -> fields.invalid("path", "the path of an endpoint that is subject to four-eyes approval"));
+                        () -> fields.path().invalid("the path of an endpoint that is subject to four-eyes approval"));
         // Otherwise a stolen API key could propose a new user or destination, which keys may not create.
-        Call.of(target.operation()).orElseThrow().check(request.principal());
+        request.principal().authorize(Call.of(target.operation()).orElseThrow());
         boolean absent = body == Fields.ABSENT;
-        calls.contract().check(target.operation(), target.parameters(), absent ? null : body.all());
-        String shown = absent ? "" : Audit.withoutSecrets(body.all()).encode();
+        calls.contract().check(target.operation(), target.parameters(), absent ? null : body.asMap());
+        String shown = absent ? "" : Audit.withoutSecrets(body.asMap()).encode();
         String proposer = request.principal().user();
         return facts(target, body, request)
                 .map(now -> new Proposal(0, proposer, clock.millis(), method, path, shown, now, Status.OPEN, ""))
                 .map(this::requireValidTerms)
-                .compose(proposal -> store.add(proposal, absent ? "" : new JsonObject(body.all()).encode()))
+                .compose(proposal -> store.add(proposal, absent ? "" : new JsonObject(body.asMap()).encode()))
                 .compose(id -> id == 0 ? Future.failedFuture(Problem.of(ErrorCode.TOO_MANY_PROPOSALS)) : find(id))
                 .map(added -> Reply.created(document(added)));
     }
@@ -119,7 +120,7 @@ final class ProposalCalls {
     private static long executionId(Contract.Target target) {
         Call call = Call.of(target.operation()).orElseThrow();
         return call == Call.CANCEL_TRADE || call == Call.CORRECT_TRADE
-                ? new Fields(target.parameters()).whole("execution", 1, Long.MAX_VALUE)
+                ? new Parameters(new Fields(target.parameters())).execution().positive()
                 : 0;
     }
 
@@ -137,10 +138,10 @@ final class ProposalCalls {
     }
 
     private Future<Reply> list(Request request) {
-        Fields parameters = request.parameters();
-        boolean onlyOpen = parameters.text("show", MAX_PATH_LENGTH, "open").equals("open");
-        int limit = parameters.pageLimit();
-        return store.before(parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE), onlyOpen, limit)
+        Parameters parameters = request.parameters();
+        boolean onlyOpen = parameters.show().textOr("open").equals("open");
+        int limit = Pages.limit(parameters);
+        return store.before(parameters.after().wholeOr(Long.MAX_VALUE), onlyOpen, limit)
                 .compose(this::withTrades)
                 .map(found -> {
                     List<Api.Proposal> documents =
@@ -240,7 +241,7 @@ final class ProposalCalls {
     }
 
     private static long id(Request request) {
-        return request.parameters().whole("id", 1, Long.MAX_VALUE);
+        return request.parameters().id().positive();
     }
 
     private Contract.Target target(Proposal proposal) {
@@ -267,7 +268,8 @@ final class ProposalCalls {
         json.worstCase(Objects.requireNonNull(guarded.get(call)).can());
         exchange.model()
                 .transfers()
-                .find(ProposalFacts.transferId(call, new Fields(target(proposal).parameters())))
+                .find(ProposalFacts.transferId(
+                        call, new Parameters(new Fields(target(proposal).parameters()))))
                 .ifPresent(transfer -> json.transfer(Documents.transfer(transfer)));
         trades.known(executionId(target(proposal)))
                 .ifPresent(trade -> json.trade(TradeDocuments.trade(trade, exchange.model())));
@@ -289,7 +291,7 @@ final class ProposalCalls {
 
     private void addPreview(Proposal proposal, Api.Proposal json) {
         Contract.Target target = target(proposal);
-        if (Call.of(target.operation()).orElseThrow() == Call.SCHEDULE_ACTION) {
+        if (Call.of(target.operation()).orElseThrow() == Call.SCHEDULE_CORPORATE_ACTION) {
             preview.payout(shownBody(proposal)).ifPresent(json::payout);
         }
         trades.known(executionId(target))

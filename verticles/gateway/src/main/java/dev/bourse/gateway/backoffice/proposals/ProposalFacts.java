@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.proposals;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
@@ -8,7 +7,9 @@ import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
-import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
+import dev.bourse.platform.request.Parameters;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -58,9 +59,9 @@ final class ProposalFacts {
     }
 
     /** The transfer that a call names in its path, or 0. */
-    static long transferId(Call call, Fields parameters) {
+    static long transferId(Call call, Parameters parameters) {
         return call == Call.CHANGE_TRANSFER || call == Call.CORRECT_TRANSFER
-                ? parameters.whole("id", 1, Long.MAX_VALUE)
+                ? parameters.id().positive()
                 : 0;
     }
 
@@ -107,7 +108,7 @@ final class ProposalFacts {
     private static Optional<String> named(Request request, String key) {
         return Stream.of(request.parameters(), request.body())
                 .filter(fields -> fields.has(key))
-                .map(fields -> String.valueOf(fields.value(key)))
+                .map(fields -> fields.get(key).string())
                 .findFirst();
     }
 }

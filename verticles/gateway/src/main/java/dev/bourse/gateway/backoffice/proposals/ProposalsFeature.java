@@ -1,11 +1,11 @@
 package dev.bourse.gateway.backoffice.proposals;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.RecordedTrades;
+import dev.bourse.platform.request.Call;
 import java.util.Map;
 
 /** Keeps a single operator, or the thief of one's session, from moving much money or gaining more rights. */

@@ -3,7 +3,6 @@ package dev.bourse.gateway.backoffice.proposals;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
 import dev.bourse.gateway.backoffice.users.InternalUsers;
 import dev.bourse.gateway.call.Calls;
@@ -16,12 +15,15 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.Transfer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -110,8 +112,9 @@ final class SecondOperator {
      */
     private Guard unlessOnlyOperator(Guard guard) {
         return (request, handler) -> {
+            Field role = new Body.RoleChange(request.body()).role();
             if (namingSecond
-                    || !Role.OPERATOR.wireName().equals(request.body().value("role"))
+                    || !Role.OPERATOR.wireName().equals(role.value())
                     || users.all().stream().filter(SecondOperator::isPerson).count() > 1) {
                 return guard.answer(request, handler);
             }
@@ -160,7 +163,7 @@ final class SecondOperator {
     }
 
     private static JsonObject sorted(Fields fields) {
-        return new JsonObject(new TreeMap<>(fields.all()));
+        return new JsonObject(new TreeMap<>(fields.asMap()));
     }
 
     private long limit(Asset asset) {
@@ -169,15 +172,17 @@ final class SecondOperator {
 
     /** The amount in the body, or else that of the transfer. Empty if its new status moves no money. */
     private Optional<Amount> booked(Call call, Request request) {
+        var booking = new Body.Deposit(request.body());
         long id = ProposalFacts.transferId(call, request.parameters());
         if (id == 0) {
-            return Optional.of(amount(NewInstrument.asset(request.body(), "asset", exchange.model()), request));
+            return Optional.of(amount(NewInstrument.asset(booking.asset(), exchange.model()), booking.amount()));
         }
         Transfer transfer = exchange.model().transfers().get(id);
-        if (request.body().has("amount")) {
-            return Optional.of(amount(transfer.terms().asset(), request));
+        if (booking.amount().isPresent()) {
+            return Optional.of(amount(transfer.terms().asset(), booking.amount()));
         }
-        boolean movesMoney = "approved".equals(request.body().value("status"))
+        Field status = new Body.TransferChange(request.body()).status();
+        boolean movesMoney = "approved".equals(status.value())
                 ? approvalReleasesMoney(transfer)
                 : transfer.state() != TransferState.PAID;
         return movesMoney
@@ -193,7 +198,7 @@ final class SecondOperator {
                 && transfer.account() != Accounts.EXCHANGE;
     }
 
-    private static Amount amount(Asset asset, Request request) {
-        return new Amount(asset, asset.step().count("amount", request.body().value("amount")));
+    private static Amount amount(Asset asset, Field amount) {
+        return new Amount(asset, asset.step().count(amount));
     }
 }

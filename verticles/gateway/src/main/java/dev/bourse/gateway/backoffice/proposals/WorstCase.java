@@ -1,9 +1,9 @@
 package dev.bourse.gateway.backoffice.proposals;
 
-import dev.bourse.gateway.access.Call;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -74,7 +74,7 @@ record WorstCase(Harm harm, String can, Optional<Call> factsCall, List<String> f
     /** A case must name each field of the body, so that a new field needs approval. A missing fact fits no case. */
     boolean allowsAlone(Fields body, JsonObject facts) {
         return alone.stream()
-                .anyMatch(rules -> rules.fieldNames().containsAll(body.all().keySet())
+                .anyMatch(rules -> rules.fieldNames().containsAll(body.asMap().keySet())
                         && rules.stream().allMatch(rule -> holds(rule.getKey(), rule.getValue(), body, facts)));
     }
 
@@ -83,19 +83,20 @@ record WorstCase(Harm harm, String can, Optional<Call> factsCall, List<String> f
             return allowed.contains(
                     name.startsWith(OF_FACTS)
                             ? facts.getValue(name.substring(OF_FACTS.length()))
-                            : body.all().get(name));
+                            : body.asMap().get(name));
         }
-        if (rule.equals("any") || !body.all().containsKey(name)) {
+        if (rule.equals("any") || !body.asMap().containsKey(name)) {
             return true;
         }
         if (rule.equals("same")) {
-            return String.valueOf(body.all().get(name)).equals(facts.getValue(name));
+            return String.valueOf(body.asMap().get(name)).equals(facts.getValue(name));
         }
         if (!(rule.equals("lower") || rule instanceof Number) || !facts.containsKey(name)) {
             return false;
         }
         // Null means no limit, both in the facts and in the body, unless the rule has a number for it.
         Object limit = facts.getValue(name) == null && rule instanceof Number ? rule : facts.getValue(name);
-        return limit == null || (body.has(name) && body.decimal(name).compareTo(new BigDecimal(limit.toString())) <= 0);
+        return limit == null
+                || (body.has(name) && body.get(name).decimal().compareTo(new BigDecimal(limit.toString())) <= 0);
     }
 }

@@ -1,9 +1,7 @@
 package dev.bourse.gateway.backoffice.routing;
 
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.identity.User;
@@ -11,7 +9,9 @@ import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.time.Clock;
 import java.util.Optional;
 import java.util.Set;
@@ -73,7 +73,7 @@ final class ParentRights {
                         .isEmpty();
         return user.enabled()
                 && !revoked
-                && Call.PLACE_PARENT.admits(principal)
+                && principal.isAuthorized(Call.PLACE_PARENT_ORDER)
                 && accounts.mayTrade(principal, owner.account());
     }
 }

@@ -2,13 +2,11 @@ package dev.bourse.gateway.backoffice.routing;
 
 import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentOrder;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentRequests;
-import dev.bourse.gateway.backoffice.routing.venue.VenueQuotes;
 import dev.bourse.gateway.backoffice.store.ParentStore;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
@@ -16,7 +14,6 @@ import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
@@ -24,6 +21,10 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
@@ -33,8 +34,6 @@ import java.util.function.LongFunction;
 
 /** The calls below {@code /v1/routing}: the global book, parent orders and their decisions. */
 final class RoutingCalls {
-    private static final int MAX_PAGE = 1_000;
-    private static final int MAX_DECISIONS = 100;
     private static final int CANCEL_PAGE = 32;
 
     private static final int MAX_REMEMBERED = 100_000;
@@ -75,22 +74,22 @@ final class RoutingCalls {
 
     void addTo(Calls calls) {
         calls.put(Call.GLOBAL_BOOK, this::book)
-                .put(Call.PLACE_PARENT, this::place)
-                .put(Call.PARENTS, this::list)
+                .put(Call.PLACE_PARENT_ORDER, this::place)
+                .put(Call.PARENT_ORDERS, this::list)
                 .put(
-                        Call.PARENT,
+                        Call.PARENT_ORDER,
                         request -> find(request, FirmRight.READ)
                                 .map(ParentJson::document)
                                 .map(Reply::ok))
-                .put(Call.CHANGE_PARENT, this::change)
-                .put(Call.CANCEL_PARENT, this::cancel)
-                .put(Call.CANCEL_PARENTS, this::cancelAll)
-                .put(Call.DECISIONS, this::decisions);
+                .put(Call.CHANGE_PARENT_ORDER, this::change)
+                .put(Call.CANCEL_PARENT_ORDER, this::cancel)
+                .put(Call.CANCEL_PARENT_ORDERS, this::cancelAll)
+                .put(Call.ROUTING_DECISIONS, this::decisions);
     }
 
     private Future<Reply> book(Request request) {
-        String symbol = instrument(request.parameters()).symbol();
-        int depth = (int) request.parameters().whole("depth", 1, VenueQuotes.DEPTH, 20);
+        String symbol = instrument(request.parameters().symbol()).symbol();
+        int depth = request.parameters().depth().intOr(20);
         return exchange.caughtUp()
                 .compose(current -> venues.book(symbol))
                 .map(book -> Reply.ok(VenueJson.book(symbol, book, depth)));
@@ -101,9 +100,9 @@ final class RoutingCalls {
      * order.
      */
     private Future<Reply> place(Request request) {
-        Fields body = request.body();
-        if (body.flag("paper") && !simulated) {
-            throw body.invalid("paper", "false, because a real market does not simulate executions");
+        var body = new Body.NewParentOrder(request.body());
+        if (body.paper().flag() && !simulated) {
+            throw body.paper().invalid("false, because a real market does not simulate executions");
         }
         accounts.refuseApplicant(accounts.home(request.principal()));
         placed.admit(request.principal().user(), clock.monotonicNanos());
@@ -112,9 +111,10 @@ final class RoutingCalls {
     }
 
     private Future<Reply> place(Request request, long sequence) {
-        Fields body = request.body();
+        var body = new Body.NewParentOrder(request.body());
         Principal caller = request.principal();
-        String clientOrderId = body.has("clientOrderId") ? body.clientId("clientOrderId") : "";
+        String clientOrderId =
+                body.clientOrderId().isPresent() ? body.clientOrderId().clientId() : "";
         ParentInstruction.Owner owner = new ParentInstruction.Owner(
                 accounts.trading(request),
                 caller.user(),
@@ -122,13 +122,13 @@ final class RoutingCalls {
                 clientOrderId,
                 sequence,
                 caller.limits());
-        ParentOrder order = ParentRequests.create(body, owner, instrument(body), now());
-        checkKey(caller, order, instrument(body));
+        ParentOrder order = ParentRequests.create(body, owner, instrument(body.symbol()), now());
+        checkKey(caller, order, instrument(body.symbol()));
         ParentStore.Draft draft = new ParentStore.Draft(
                 owner.account(),
                 exchange.model().firms().firmOf(owner.account()),
                 clientOrderId,
-                new TreeMap<>(body.all()).toString(),
+                new TreeMap<>(body.asMap()).toString(),
                 ParentJson.write(order),
                 now());
         rights.refusalOf(order.instruction()).ifPresent(code -> {
@@ -150,7 +150,7 @@ final class RoutingCalls {
         Consumer<ParentOrder> change = order -> {
             ListedInstrument instrument =
                     exchange.model().listed(order.instruction().symbol());
-            ParentRequests.change(order, request.body(), instrument, now());
+            ParentRequests.change(order, new Body.ParentOrderChange(request.body()), instrument, now());
             checkKey(request.principal(), order, instrument);
         };
         return modify(request, FirmRight.TRADE, id -> runner.change(id, change));
@@ -208,12 +208,12 @@ final class RoutingCalls {
     }
 
     private Future<Reply> list(Request request) {
-        Fields parameters = request.parameters();
-        int limit = (int) parameters.whole("limit", 1, MAX_PAGE, 100);
+        Parameters parameters = request.parameters();
+        int limit = Pages.limit(parameters);
         return store.list(
                         accounts.read(request.principal(), parameters).id(),
-                        parameters.text("status", 4, "all").equals("open"),
-                        parameters.whole("after", 0, Long.MAX_VALUE, 0),
+                        parameters.status().textOr("all").equals("open"),
+                        parameters.after().wholeOr(0),
                         limit)
                 .map(orders -> orders.stream().map(ParentJson::document).toList())
                 .map(page -> Reply.ok(
@@ -221,8 +221,8 @@ final class RoutingCalls {
     }
 
     private Future<Reply> decisions(Request request) {
-        int after = (int) request.parameters().whole("after", 0, Integer.MAX_VALUE, 0);
-        int limit = (int) request.parameters().whole("limit", 1, MAX_DECISIONS, 20);
+        int after = request.parameters().after().intOr(0);
+        int limit = request.parameters().limit().intOr(20);
         return find(request, FirmRight.READ)
                 .compose(order -> store.decisions(order.id(), after, limit)
                         .map(found -> found.stream()
@@ -235,7 +235,7 @@ final class RoutingCalls {
 
     /** Orders of other accounts look like unknown ones. */
     private Future<ParentStore.Stored> find(Request request, FirmRight right) {
-        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        long id = request.parameters().id().positive();
         return runner.read(id).map(stored -> {
             int account = ParentJson.read(stored).instruction().owner().account();
             if (!accounts.mayRead(request.principal(), account)) {
@@ -250,8 +250,8 @@ final class RoutingCalls {
         return runner.read(id).map(ParentJson::document);
     }
 
-    private ListedInstrument instrument(Fields fields) {
-        return exchange.model().tradable(fields.text("symbol", 16));
+    private ListedInstrument instrument(Field symbol) {
+        return exchange.model().tradable(symbol.text());
     }
 
     private long now() {

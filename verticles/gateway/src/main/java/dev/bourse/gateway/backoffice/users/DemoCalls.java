@@ -2,7 +2,6 @@ package dev.bourse.gateway.backoffice.users;
 
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
@@ -14,7 +13,6 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.PlayLoans;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
@@ -23,6 +21,9 @@ import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
@@ -185,19 +186,20 @@ final class DemoCalls implements SimulatedAccounts {
 
     /** Only the login changes. The user keeps its original name, and so all of its data. */
     private Future<Reply> name(Request request) {
+        var body = new Body.Credentials(request.body());
         if (!gateway.simulated()) {
             throw notSimulated();
         }
         String user = request.principal().user();
         requireUnnamed(gateway.users().user(user).orElseThrow());
-        String name = IdentityCalls.newName(request.body(), gateway.users());
-        String password = IdentityCalls.newPassword(request.body(), "password");
+        String name = IdentityCalls.newName(body.user(), gateway.users());
+        String password = IdentityCalls.newPassword(body.password());
         return passwords
                 .hashForRegistration("password", password, name)
                 .compose(hash -> changes.change(user, newest -> {
                     requireUnnamed(newest);
                     // Another user may have taken the name in the meantime.
-                    return newest.withSignIn(IdentityCalls.newName(request.body(), gateway.users()), hash);
+                    return newest.withSignIn(IdentityCalls.newName(body.user(), gateway.users()), hash);
                 }))
                 .map(named -> Reply.ok(new Api.User()
                         .user(user)

@@ -2,7 +2,6 @@ package dev.bourse.gateway.backoffice.users;
 
 import static dev.bourse.platform.api.ApiDocument.unlessFalse;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.store.SessionStore;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.FeatureContext;
@@ -13,7 +12,6 @@ import dev.bourse.gateway.identity.SessionState;
 import dev.bourse.gateway.identity.Sessions;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
@@ -21,6 +19,9 @@ import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -88,9 +89,9 @@ final class IdentityCalls {
                     ErrorCode.REGISTRATION_CLOSED, "Registration is closed. Only an operator can create users");
         }
         admit(request.address());
-        Fields body = request.body();
-        String name = newName(body, users);
-        String password = newPassword(body, "password");
+        var body = new Body.Credentials(request.body());
+        String name = newName(body.user(), users);
+        String password = newPassword(body.password());
         int share = options.registration().maxUnverifiedOfAddress();
         if (users.registeredFrom(request.address()) >= share) {
             throw Problem.of(
@@ -111,9 +112,9 @@ final class IdentityCalls {
     }
 
     private Future<Reply> logIn(Request request) {
-        Fields body = request.body();
-        String given = body.text("user", 64);
-        String password = body.text("password", 1_000);
+        var body = new Body.Credentials(request.body());
+        String given = body.user().text();
+        String password = body.password().text();
         User user = users.named(given).orElse(null);
         String name = user == null ? given : user.name();
         String from = request.address().counted().toString();
@@ -164,7 +165,7 @@ final class IdentityCalls {
     }
 
     private Future<Reply> refresh(Request request) {
-        String token = request.body().text("refreshToken", 256);
+        String token = new Body.Refresh(request.body()).refreshToken().text();
         sessions.sessionOf(token).ifPresent(session -> refreshes.admit(session, clock.monotonicNanos()));
         SessionState next = sessions.refresh(token, clock.millis());
         return sessionStore.refresh(next).map(first -> {
@@ -181,16 +182,16 @@ final class IdentityCalls {
     }
 
     private Future<Reply> endedSessions(Request request) {
-        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+        long after = request.parameters().after().wholeOr(0);
         return Future.succeededFuture(Reply.ok(new Api.EndedSessions()
                 .key(sessions.verifying().text())
                 .statement(sessions.ended(after, clock.millis()))));
     }
 
     private Future<Reply> changePassword(Request request) {
-        Fields body = request.body();
-        String next = newPassword(body, "newPassword");
-        boolean keepKeys = body.has("keepKeys") && body.flag("keepKeys");
+        var body = new Body.PasswordChange(request.body());
+        String next = newPassword(body.newPassword());
+        boolean keepKeys = body.keepKeys().flag();
         String name = request.principal().user();
         return checkPassword(request)
                 .compose(user -> passwords.hashNew("newPassword", next, name))
@@ -209,7 +210,7 @@ final class IdentityCalls {
         admit(request.address(), user.name(), known);
         return passwords
                 .matches(
-                        request.body().text("password", 1_000),
+                        new Body.CurrentPassword(request.body()).password().text(),
                         user.credentials().passwordHash(),
                         verified)
                 .map(correct -> {
@@ -223,11 +224,10 @@ final class IdentityCalls {
     }
 
     /** Reads the name of a new user. It must be allowed and free. */
-    static String newName(Fields body, Users users) {
-        String name = body.text("user", 32);
+    static String newName(Field field, Users users) {
+        String name = field.text(32);
         if (!NAME.matcher(name).matches()) {
-            throw body.invalid(
-                    "user", "3 to 32 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit");
+            throw field.invalid("3 to 32 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit");
         }
         if (users.named(name).isPresent()) {
             throw Problem.of(ErrorCode.USER_EXISTS, "The name " + name + " is taken")
@@ -236,9 +236,9 @@ final class IdentityCalls {
         return name;
     }
 
-    static String newPassword(Fields body, String field) {
-        String password = body.text(field, 1_000);
-        Password.check(field, password);
+    static String newPassword(Field field) {
+        String password = field.text();
+        Password.check(field.name(), password);
         return password;
     }
 

@@ -2,10 +2,8 @@ package dev.bourse.gateway.backoffice.users;
 
 import static dev.bourse.platform.api.ApiDocument.unlessZero;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.KeyLimits;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
@@ -14,12 +12,14 @@ import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.KeyLimitsJson;
-import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Network;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -31,7 +31,6 @@ import java.util.Set;
 
 /** Creates, lists and revokes the API keys of a user. The secret of a key is returned once, and never stored. */
 final class KeyCalls {
-    private static final int MAX_NETWORKS = 20;
     /** The end of the year 9999, in microseconds since 1970 UTC. */
     private static final long MAX_EXPIRE_TIME = 253_402_300_799_000_000L;
 
@@ -64,7 +63,7 @@ final class KeyCalls {
     }
 
     private Future<Reply> createKey(Request request) {
-        Fields body = request.body();
+        var body = new Body.NewKey(request.body());
         User user = own(request.principal());
         if (user.credentials().keys().size() >= User.MAX_KEYS) {
             throw Problem.of(
@@ -75,11 +74,11 @@ final class KeyCalls {
         Set<Scope> scopes = scopes(body, user);
         Key key = new Key(
                 RandomIds.next(random),
-                body.text("label", 64, ""),
+                body.label().textOr(""),
                 now,
                 scopes,
                 networks(body),
-                body.has("expireTime") ? body.whole("expireTime", 1_000 * now + 1, MAX_EXPIRE_TIME) / 1_000 : 0,
+                body.expireTime().isPresent() ? body.expireTime().whole(1_000 * now + 1, MAX_EXPIRE_TIME) / 1_000 : 0,
                 limits(body, scopes));
         return changes.change(user.name(), newest -> newest.withKey(key))
                 .map(added -> Reply.created(new Api.KeyWithSecret()
@@ -92,7 +91,7 @@ final class KeyCalls {
     }
 
     private Future<Reply> revokeKey(Request request) {
-        return revoke(own(request.principal()), request.parameters().text("key", 64), changes);
+        return revoke(own(request.principal()), request.parameters().key().text(), changes);
     }
 
     /** Revokes a key of a user, which also closes its connections. */
@@ -114,59 +113,59 @@ final class KeyCalls {
     }
 
     /** The requested scopes. The default is all scopes that the role can use, except to withdraw. */
-    private static Set<Scope> scopes(Fields body, User user) {
+    private static Set<Scope> scopes(Body.NewKey body, User user) {
         EnumSet<Scope> allowed = switch (user.role()) {
             case TRADER -> EnumSet.of(Scope.READ, Scope.TRADE, Scope.WITHDRAW);
             case OPERATOR -> EnumSet.of(Scope.READ, Scope.OPERATE);
             case AUDITOR, PUBLIC, BANK, IDENTITY -> EnumSet.of(Scope.READ);
         };
-        if (!body.has("scopes")) {
+        if (!body.scopes().isPresent()) {
             allowed.remove(Scope.WITHDRAW);
             return allowed;
         }
         user.membership().ifPresent(member -> allowed.add(Scope.OPERATE));
         EnumSet<Scope> requested = EnumSet.noneOf(Scope.class);
-        for (String wireName : body.texts("scopes", Scope.values().length)) {
+        for (String wireName : body.scopes().texts()) {
             requested.add(Scope.ofKey(wireName)
                     .filter(allowed::contains)
-                    .orElseThrow(() -> body.invalid(
-                            "scopes",
-                            "a subset of "
+                    .orElseThrow(() -> body.scopes()
+                            .invalid("a subset of "
                                     + allowed.stream().map(Scope::wireName).toList())));
         }
         if (requested.isEmpty()) {
-            throw body.invalid("scopes", "at least one scope");
+            throw body.scopes().invalid("at least one scope");
         }
         return requested;
     }
 
     /** A key that can withdraw or manage a firm would get around limits on its orders. */
-    private KeyLimits limits(Fields body, Set<Scope> scopes) {
-        if (!body.has("limits")) {
+    private KeyLimits limits(Body.NewKey body, Set<Scope> scopes) {
+        if (!body.limits().isPresent()) {
             return KeyLimits.NONE;
         }
         if (!scopes.contains(Scope.TRADE) || !Set.of(Scope.READ, Scope.TRADE).containsAll(scopes)) {
-            throw body.invalid("scopes", "trade, with or without read, for a key with limits");
+            throw body.scopes().invalid("trade, with or without read, for a key with limits");
         }
         exchange.requireCurrent();
-        KeyLimits limits = KeyLimitsReader.read(body.fields("limits"), exchange.model());
+        KeyLimits limits =
+                KeyLimitsReader.read(new Body.NewKeyLimits(body.limits().fields()), exchange.model());
         if (limits.isNone()) {
-            throw body.invalid("limits", "an object with at least one limit");
+            throw body.limits().invalid("an object with at least one limit");
         }
         return limits;
     }
 
-    private static List<Network> networks(Fields body) {
-        if (!body.has("addresses")) {
+    private static List<Network> networks(Body.NewKey body) {
+        if (!body.addresses().isPresent()) {
             return List.of();
         }
-        return body.texts("addresses", MAX_NETWORKS).stream()
+        return body.addresses().texts().stream()
                 .map(text -> {
                     try {
                         return Network.parse(text);
                     } catch (IllegalArgumentException invalid) {
-                        throw body.invalid(
-                                "addresses", "IP addresses or CIDR blocks such as 10.0.0.0/8 or 2001:db8::/32");
+                        throw body.addresses()
+                                .invalid("IP addresses or CIDR blocks such as 10.0.0.0/8 or 2001:db8::/32");
                     }
                 })
                 .toList();

@@ -1,18 +1,19 @@
 package dev.bourse.gateway.backoffice.users;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.store.PreferenceStore;
 import dev.bourse.gateway.backoffice.store.PreferenceStore.Document;
 import dev.bourse.gateway.backoffice.users.PreferenceChange.Operation;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 /** Keeps documents for the page of a user, such as layouts and watchlists. Only that user can read them. */
 final class PreferenceCalls {
     private static final int MAX_NAME_LENGTH = 64;
-    private static final int MAX_ID_LENGTH = 40;
-    private static final int MAX_CHANGES = 100;
     private static final int MAX_DEPTH = 16;
     private static final int MAX_ATTEMPTS = 10;
     private static final int REMEMBERED_MERGES = 64;
@@ -74,17 +73,19 @@ final class PreferenceCalls {
     }
 
     private Future<Reply> save(Request request) {
+        var body = new Body.PreferenceContent(request.body());
         admit(request);
-        decoded(request.body());
-        String content = String.valueOf(request.body().value("content"));
+        decoded(body.content());
+        String content = body.content().string();
         return update(request, present -> Future.succeededFuture(new Document(content, present.merges())), MAX_ATTEMPTS)
                 .map(saved -> Reply.ok(named(request)));
     }
 
     private Future<Reply> merge(Request request) {
+        var body = new Body.PreferenceMerge(request.body());
         admit(request);
-        String id = request.body().text("id", MAX_ID_LENGTH);
-        List<PreferenceChange> changes = request.body().list("changes", MAX_CHANGES, PreferenceCalls::change);
+        String id = body.id().text();
+        List<PreferenceChange> changes = body.changes().list(item -> change(new Body.PreferenceChange(item)));
         // A hundred changes of a large document take milliseconds, so they run on a worker.
         return update(
                         request,
@@ -151,16 +152,16 @@ final class PreferenceCalls {
                         .toList());
     }
 
-    private static PreferenceChange change(Fields fields) {
-        Operation operation = fields.choice("operation", List.of(Operation.values()));
-        List<String> path = fields.texts("path", MAX_DEPTH);
+    private static PreferenceChange change(Body.PreferenceChange fields) {
+        Operation operation = fields.operation().choice(List.of(Operation.values()));
+        List<String> path = fields.path().texts();
         if (path.isEmpty()) {
-            throw fields.invalid("path", "a list of 1 to " + MAX_DEPTH + " strings");
+            throw fields.path().invalid("a list of 1 to " + MAX_DEPTH + " strings");
         }
-        if (operation == Operation.REMOVE && fields.has("content")) {
-            throw fields.invalid("content", "absent for a removal");
+        if (operation == Operation.REMOVE && fields.content().isPresent()) {
+            throw fields.content().invalid("absent for a removal");
         }
-        Object content = operation == Operation.REMOVE ? null : decoded(fields);
+        Object content = operation == Operation.REMOVE ? null : decoded(fields.content());
         if (operation == Operation.ORDER
                 && !(content instanceof List<?> ids
                         && ids.stream()
@@ -168,16 +169,16 @@ final class PreferenceCalls {
                                         .distinct()
                                         .count()
                                 == ids.size())) {
-            throw fields.invalid("content", "an array of unique IDs");
+            throw fields.content().invalid("an array of unique IDs");
         }
         return new PreferenceChange(operation, path, content);
     }
 
-    private static @Nullable Object decoded(Fields fields) {
+    private static @Nullable Object decoded(Field content) {
         try {
-            return plain(String.valueOf(fields.value("content")));
+            return plain(content.string());
         } catch (DecodeException notJson) {
-            throw fields.invalid("content", "a string containing JSON");
+            throw content.invalid("a string containing JSON");
         }
     }
 
@@ -212,6 +213,6 @@ final class PreferenceCalls {
     }
 
     private static String name(Request request) {
-        return request.parameters().text("name", MAX_NAME_LENGTH);
+        return request.parameters().name().text(MAX_NAME_LENGTH);
     }
 }

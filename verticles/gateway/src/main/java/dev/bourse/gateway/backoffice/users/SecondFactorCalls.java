@@ -1,16 +1,16 @@
 package dev.bourse.gateway.backoffice.users;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.identity.SecondFactorCodes;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.List;
@@ -68,16 +68,16 @@ final class SecondFactorCalls {
     }
 
     private Future<Reply> confirm(Request request) {
-        Fields body = request.body();
+        var body = new Body.EnrolmentConfirmation(request.body());
         String name = request.principal().user();
-        String token = body.text("enrolmentToken", 256);
-        String code = body.text("code", 64);
+        String token = body.enrolmentToken().text();
+        String code = body.code().text();
         List<String> recoveryCodes = codes.recoveryCodes();
         return changes.change(
                         name,
                         newest -> newest.withSecondFactor(
                                 codes.confirm(newest, token, code, recoveryCodes, clock.millis()),
-                                body.flag("keepKeys")))
+                                body.keepKeys().flag()))
                 .map(enrolled -> Reply.created(new Api.Enrolled(identity.begin(name)).recoveryCodes(recoveryCodes)));
     }
 

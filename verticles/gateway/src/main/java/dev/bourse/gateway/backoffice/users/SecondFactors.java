@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.users;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.call.SecondFactorCheck;
@@ -13,6 +12,7 @@ import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Call;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.Json;
@@ -161,7 +161,7 @@ final class SecondFactors implements SecondFactorCheck {
     private static String text(Call call, Request request) {
         return Json.encode(List.of(
                 call.operation(),
-                new TreeMap<>(request.parameters().all()),
-                new TreeMap<>(request.body().all())));
+                new TreeMap<>(request.parameters().asMap()),
+                new TreeMap<>(request.body().asMap())));
     }
 }

@@ -2,20 +2,22 @@ package dev.bourse.gateway.backoffice.users;
 
 import static dev.bourse.platform.api.ApiDocument.unlessFalse;
 
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.identity.FirmMembership;
 import dev.bourse.gateway.identity.Sessions;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Call;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Parameters;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
@@ -65,24 +67,30 @@ final class UserCalls {
                 .putIndependent(
                         Call.REVOKE_USER_KEY,
                         request -> KeyCalls.revoke(
-                                requestedUser(request), request.parameters().text("key", 64), changes));
+                                requestedUser(request),
+                                request.parameters().key().text(),
+                                changes));
     }
 
     private Future<Reply> create(Request request) {
-        Fields body = request.body();
-        Role role = body.choice("role", ROLES);
-        return create(body, (name, hash) -> User.created(name, role, clock.millis(), hash, false))
+        var body = new Body.NewUser(request.body());
+        Role role = body.role().choice(ROLES);
+        return create(
+                        body.user(),
+                        body.password(),
+                        (name, hash) -> User.created(name, role, clock.millis(), hash, false))
                 .map(user -> Reply.created(new Api.User().user(user.name()).role(role.wireName())));
     }
 
     /** Creates a member of a firm with the name and the password in a body. */
-    Future<User> createMember(Fields body, FirmMembership membership) {
-        return create(body, (name, hash) -> User.member(name, clock.millis(), hash, membership));
+    Future<User> createMember(Body.NewFirmMember body, FirmMembership membership) {
+        return create(
+                body.user(), body.password(), (name, hash) -> User.member(name, clock.millis(), hash, membership));
     }
 
-    private Future<User> create(Fields body, BiFunction<String, String, User> ofNameAndHash) {
-        String name = IdentityCalls.newName(body, users);
-        String password = IdentityCalls.newPassword(body, "password");
+    private Future<User> create(Field nameField, Field passwordField, BiFunction<String, String, User> ofNameAndHash) {
+        String name = IdentityCalls.newName(nameField, users);
+        String password = IdentityCalls.newPassword(passwordField);
         requireRoom(users, maxUsers);
         return passwords
                 .hashNew("password", password, name)
@@ -98,12 +106,12 @@ final class UserCalls {
     }
 
     private Future<Reply> list(Request request) {
-        Fields parameters = request.parameters();
-        String search = parameters.text("search", 64, "").toLowerCase(Locale.ROOT);
+        Parameters parameters = request.parameters();
+        String search = parameters.search().textOr("").toLowerCase(Locale.ROOT);
         List<User> matching =
                 users.all().stream().filter(user -> matches(user, search)).toList();
-        long after = parameters.whole("after", 0, Long.MAX_VALUE, 0);
-        long limit = parameters.whole("limit", 1, 1_000, 100);
+        long after = parameters.after().wholeOr(0);
+        long limit = Pages.limit(parameters);
         return Future.succeededFuture(
                 Reply.ok(Pages.byPosition("users", matching.size(), after, limit, at -> document(matching.get(at)))));
     }
@@ -121,7 +129,7 @@ final class UserCalls {
     }
 
     private Future<Reply> changeRole(Request request) {
-        Role role = request.body().choice("role", ROLES);
+        Role role = new Body.RoleChange(request.body()).role().choice(ROLES);
         User user = requestedUser(request);
         if (role == user.role()) {
             return Future.succeededFuture(Reply.ok(details(user)));
@@ -147,8 +155,8 @@ final class UserCalls {
     }
 
     private Future<Reply> change(Request request) {
-        Fields body = request.body();
-        boolean enabled = body.flag("enabled");
+        var body = new Body.UserChange(request.body());
+        boolean enabled = body.enabled().flag();
         User user = requestedUser(request);
         if (!enabled && isLastOperator(user)) {
             throw Problem.of(
@@ -160,11 +168,11 @@ final class UserCalls {
 
     /** If the request has no password, a random one is created and returned once. */
     private Future<Reply> resetPassword(Request request) {
-        Fields body = request.body();
+        var body = new Body.PasswordReset(request.body());
         User user = requestedUser(request);
-        boolean generated = !body.has("newPassword");
-        String password = generated ? RandomIds.next(random) : IdentityCalls.newPassword(body, "newPassword");
-        boolean keepKeys = body.has("keepKeys") && body.flag("keepKeys");
+        boolean generated = !body.newPassword().isPresent();
+        String password = generated ? RandomIds.next(random) : IdentityCalls.newPassword(body.newPassword());
+        boolean keepKeys = body.keepKeys().flag();
         return passwords
                 .hashNew("newPassword", password, user.name())
                 .compose(hash -> changes.change(user.name(), newest -> newest.withPassword(hash, keepKeys)))
@@ -191,7 +199,7 @@ final class UserCalls {
     }
 
     private User requestedUser(Request request) {
-        String name = request.parameters().text("user", 64);
+        String name = request.parameters().user().text();
         return users.user(name)
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_USER, "User " + name + " does not exist")
                         .field("user"));

@@ -15,11 +15,11 @@ import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Account;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -169,7 +169,7 @@ public final class UsersFeature implements Feature {
     }
 
     /** Creates a member of a firm with the name and the password in a body. */
-    public Future<User> createMember(Fields body, FirmMembership membership) {
+    public Future<User> createMember(Body.NewFirmMember body, FirmMembership membership) {
         return userCalls.createMember(body, membership);
     }
 

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.backoffice.webhooks;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.access.WebhookSecret;
 import dev.bourse.platform.config.Settings;
 import java.net.URI;

@@ -23,9 +23,10 @@ import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -81,7 +82,7 @@ final class AlgorithmMarket {
     /** Starts an order with fields such as {@code side=buy quantity=5}. */
     void start(String fields) {
         ParentOrder order = ParentRequests.create(
-                fields(fields),
+                new Body.NewParentOrder(fields(fields)),
                 new ParentInstruction.Owner(TRADER, "ann", "", "", 0, KeyLimits.NONE),
                 instrument(),
                 now);
@@ -91,7 +92,11 @@ final class AlgorithmMarket {
     }
 
     void change(String fields) {
-        gateways.getLast().change(1, order -> ParentRequests.change(order, fields(fields), instrument(), now));
+        gateways.getLast()
+                .change(
+                        1,
+                        order -> ParentRequests.change(
+                                order, new Body.ParentOrderChange(fields(fields)), instrument(), now));
     }
 
     void cancel() {

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.backoffice.console.system;
 
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.latency.Distribution;
 import dev.bourse.platform.latency.FlowHop;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.survey.LatencyReport;
 import dev.bourse.platform.survey.MeterValue;
 import java.util.Arrays;

@@ -4,9 +4,11 @@ import dev.bourse.exchange.protocol.Side;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.model.TradedVolume;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Field;
+import dev.bourse.platform.request.Fields;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -20,36 +22,28 @@ public final class ParentRequests {
     private static final long SWEEP_DURATION = 30 * SECOND;
 
     private static final long DEFAULT_INTERVAL = 5 * SECOND;
-    private static final List<String> SPECIFIC = List.of(
-            "startTime",
-            "durationSeconds",
-            "intervalSeconds",
-            "profile",
-            "participationBps",
-            "displayQuantity",
-            "paused");
 
     private ParentRequests() {}
 
     /** Reads a new order. */
     public static ParentOrder create(
-            Fields body, ParentInstruction.Owner owner, ListedInstrument instrument, long now) {
-        Algorithm algorithm = body.choice("algorithm", List.of(Algorithm.values()), Algorithm.SWEEP);
-        required(algorithm).forEach(body::require);
+            Body.NewParentOrder body, ParentInstruction.Owner owner, ListedInstrument instrument, long now) {
+        Algorithm algorithm = body.algorithm().choice(List.of(Algorithm.values()), Algorithm.SWEEP);
+        required(body, algorithm).forEach(Field::require);
         rejectUnused(body, algorithm);
-        boolean paper = body.flag("paper");
+        boolean paper = body.paper().flag();
         if (paper && algorithm == Algorithm.ICEBERG) {
-            throw body.invalid("paper", "false, because paper venues do not simulate resting orders");
+            throw body.paper().invalid("false, because paper venues do not simulate resting orders");
         }
-        long start = Math.max(now, body.whole("startTime", 1, now + LATEST_START, now));
+        long start = Math.max(now, body.startTime().whole(1, now + LATEST_START, now));
         long interval = algorithm == Algorithm.SWEEP ? SECOND : DEFAULT_INTERVAL;
         ParentTerms defaults = new ParentTerms(
                 BigDecimal.ZERO, Optional.empty(), start + SWEEP_DURATION, interval, 0, BigDecimal.ZERO);
-        ParentTerms terms = terms(body, defaults, instrument, start);
+        ParentTerms terms = terms(new Body.ParentOrderChange(body), defaults, instrument, start);
         VolumeCurve curve = algorithm == Algorithm.VWAP
                 ? curve(body, instrument.volume().usual(now), start, terms.end())
                 : VolumeCurve.FLAT;
-        boolean buy = body.choice("side", List.of(Side.BUY, Side.SELL)) == Side.BUY;
+        boolean buy = body.side().choice(List.of(Side.BUY, Side.SELL)) == Side.BUY;
         return ParentOrder.of(
                 new ParentInstruction(
                         owner,
@@ -64,7 +58,7 @@ public final class ParentRequests {
     }
 
     /** Applies a change. An absent field stays as it is. */
-    public static void change(ParentOrder order, Fields body, ListedInstrument instrument, long now) {
+    public static void change(ParentOrder order, Body.ParentOrderChange body, ListedInstrument instrument, long now) {
         if (!order.isOpen()) {
             throw Problem.of(
                             ErrorCode.ORDER_ENDED,
@@ -73,61 +67,63 @@ public final class ParentRequests {
         }
         rejectUnused(body, order.instruction().algorithm());
         order.change(terms(body, order.terms(), instrument, order.instruction().start()), now);
-        if (body.flag("paused")) {
+        if (body.paused().flag()) {
             order.stop(ParentOrder.Status.PAUSED, "");
-        } else if (body.has("paused")) {
+        } else if (body.paused().isPresent()) {
             order.resume(now);
         }
     }
 
-    private static List<String> required(Algorithm algorithm) {
+    private static List<Field> required(Body.NewParentOrder body, Algorithm algorithm) {
         return switch (algorithm) {
-            case SWEEP -> List.of("quantity");
-            case TWAP, VWAP -> List.of("quantity", "durationSeconds");
-            case POV -> List.of("quantity", "durationSeconds", "participationBps");
-            case ICEBERG -> List.of("quantity", "durationSeconds", "displayQuantity", "price");
+            case SWEEP -> List.of(body.quantity());
+            case TWAP, VWAP -> List.of(body.quantity(), body.durationSeconds());
+            case POV -> List.of(body.quantity(), body.durationSeconds(), body.participationBps());
+            case ICEBERG -> List.of(body.quantity(), body.durationSeconds(), body.displayQuantity(), body.price());
         };
     }
 
-    private static void rejectUnused(Fields body, Algorithm algorithm) {
-        for (String name : SPECIFIC) {
-            boolean used = switch (name) {
-                case "profile" -> algorithm == Algorithm.VWAP;
-                case "participationBps" -> algorithm == Algorithm.POV;
-                case "displayQuantity" -> algorithm == Algorithm.ICEBERG;
-                default -> algorithm != Algorithm.SWEEP;
-            };
-            if (body.has(name) && !used) {
-                throw body.invalid(name, "absent with the algorithm " + Fields.wireName(algorithm));
+    private static void rejectUnused(Fields fields, Algorithm algorithm) {
+        var body = new Body.NewParentOrder(fields);
+        boolean scheduled = algorithm != Algorithm.SWEEP;
+        rejectUnless(scheduled, algorithm, body.startTime(), body.durationSeconds(), body.intervalSeconds());
+        rejectUnless(algorithm == Algorithm.VWAP, algorithm, body.profile());
+        rejectUnless(algorithm == Algorithm.POV, algorithm, body.participationBps());
+        rejectUnless(algorithm == Algorithm.ICEBERG, algorithm, body.displayQuantity());
+        rejectUnless(scheduled, algorithm, new Body.ParentOrderChange(fields).paused());
+    }
+
+    private static void rejectUnless(boolean used, Algorithm algorithm, Field... fields) {
+        for (Field field : fields) {
+            if (field.isPresent() && !used) {
+                throw field.invalid("absent with the algorithm " + Fields.wireName(algorithm));
             }
         }
     }
 
-    private static ParentTerms terms(Fields body, ParentTerms old, ListedInstrument instrument, long start) {
-        instrument.requireOnGrid("price", body.all().get("price"));
+    private static ParentTerms terms(
+            Body.ParentOrderChange body, ParentTerms old, ListedInstrument instrument, long start) {
+        instrument.requireOnGrid("price", body.price().orNull());
         return new ParentTerms(
-                multiple(body, "quantity", instrument.lot()).orElse(old.quantity()),
-                multiple(body, "price", instrument.tick()).or(old::limit),
-                start + SECOND * body.whole("durationSeconds", 1, DAY_SECONDS, (old.end() - start) / SECOND),
-                SECOND * body.whole("intervalSeconds", 1, 3_600, old.interval() / SECOND),
-                (int) body.whole("participationBps", 1, 5_000, old.participationBps()),
-                multiple(body, "displayQuantity", instrument.lot()).orElse(old.displayQuantity()));
+                multiple(body.quantity(), instrument.lot()).orElse(old.quantity()),
+                multiple(body.price(), instrument.tick()).or(old::limit),
+                start + SECOND * body.durationSeconds().wholeOr((old.end() - start) / SECOND),
+                SECOND * body.intervalSeconds().wholeOr(old.interval() / SECOND),
+                body.participationBps().intOr(old.participationBps()),
+                multiple(body.displayQuantity(), instrument.lot()).orElse(old.displayQuantity()));
     }
 
-    private static Optional<BigDecimal> multiple(Fields body, String name, Step step) {
-        return body.has(name) ? Optional.of(step.times(body.steps(name, step))) : Optional.empty();
+    private static Optional<BigDecimal> multiple(Field field, Step step) {
+        return field.isPresent() ? Optional.of(step.times(step.positiveCount(field, 0))) : Optional.empty();
     }
 
-    private static VolumeCurve curve(Fields body, List<Long> usual, long start, long end) {
-        if (!body.has("profile")) {
+    private static VolumeCurve curve(Body.NewParentOrder body, List<Long> usual, long start, long end) {
+        if (!body.profile().isPresent()) {
             return new VolumeCurve(0, TradedVolume.PART_MICROS, usual).orFlat(start, end);
         }
-        List<Long> weights = ((List<?>) body.value("profile"))
-                .stream()
-                        .map(weight -> Step.number("profile", weight).longValue())
-                        .toList();
+        List<Long> weights = body.profile().wholes(0, Long.MAX_VALUE);
         if (weights.stream().allMatch(weight -> weight == 0) || weights.size() > (end - start) / SECOND) {
-            throw body.invalid("profile", "at most one weight per second, with at least one above 0");
+            throw body.profile().invalid("at most one weight per second, with at least one above 0");
         }
         return new VolumeCurve(start, Math.ceilDiv(end - start, weights.size()), weights);
     }

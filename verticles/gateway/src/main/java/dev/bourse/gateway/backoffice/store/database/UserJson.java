@@ -1,7 +1,6 @@
 package dev.bourse.gateway.backoffice.store.database;
 
 import dev.bourse.gateway.access.FirmRole;
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.identity.AccountClaim;
 import dev.bourse.gateway.identity.FirmMembership;
 import dev.bourse.gateway.identity.Key;
@@ -11,6 +10,7 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.UserCredentials;
 import dev.bourse.gateway.json.KeyLimitsJson;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.http.limit.Network;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

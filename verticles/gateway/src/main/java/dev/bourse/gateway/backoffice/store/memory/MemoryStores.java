@@ -1,6 +1,5 @@
 package dev.bourse.gateway.backoffice.store.memory;
 
-import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.backoffice.store.AlertStore;
 import dev.bourse.gateway.backoffice.store.DeliveryStore;
 import dev.bourse.gateway.backoffice.store.DestinationStore;
@@ -19,6 +18,7 @@ import dev.bourse.gateway.identity.SessionState;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.time.Clock;
 import java.security.SecureRandom;

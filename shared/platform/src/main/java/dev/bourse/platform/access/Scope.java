@@ -1,4 +1,4 @@
-package dev.bourse.gateway.access;
+package dev.bourse.platform.access;
 
 import java.util.Locale;
 import java.util.Optional;
