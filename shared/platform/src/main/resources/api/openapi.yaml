@@ -2,19 +2,19 @@ openapi: 3.1.0
 info:
   title: Bourse
   version: 1.0.0
-  summary: Trading, market data and analysis
+  summary: Trading, market data and signals
   description: >-
-    All calls except those of management and vendors have one address. Instruments are identified by their symbols, and ids are text.
-    Prices, quantities and amounts are decimal numbers as text, and requests can also send them as JSON numbers. Times are microseconds
-    since 1970 UTC, and requests can also send them as ISO 8601 text. A duration has its unit in its name. A list takes limit and after, and
-    its answer has next unless it is the last page. Every change at the exchange has a number, its sequence. A field without a value is
-    missing in an answer. Answers can get new fields, but a request with an unknown field is refused. Errors are problem details (RFC 9457)
-    with a stable code. Answers have the header X-Request-Id, and those of limited calls RateLimit-Limit, RateLimit-Remaining and
-    RateLimit-Reset. To log in, call POST /v1/session and send the access token in the header Authorization: Bearer. Programs can sign their
-    requests with an API key. A call with x-second-factor also needs a code of your second factor in the header Bourse-Code, and in a real
-    market you must have one for it. A call with which an operator changes something states its x-worst-case. If the harm is loss, a real
-    market asks for a second operator, except in the cases below alone. Live data comes by WebSocket: /v1/marketdata/stream for the market, /v1/analysis/stream for states, signals
-    and news, and /v1/stream for your account.
+    All endpoints share one base URL, except management and vendor endpoints. Instruments are identified by symbol, and IDs are strings.
+    Prices, quantities and amounts are decimal strings, although requests can also use JSON numbers. Timestamps are microseconds since 1970
+    UTC, and requests can also use ISO 8601. Duration fields include the unit in their name. List endpoints take limit and after, and return
+    next on every page but the last. Every change at the exchange has a sequence number. Responses omit fields without a value and may gain
+    new fields, but unknown request fields are rejected. Errors are problem details (RFC 9457) with a stable code. Responses include an
+    X-Request-ID header, and rate-limited endpoints add RateLimit-Limit, RateLimit-Remaining and RateLimit-Reset. To log in, call POST
+    /v1/session and send the access token as Authorization: Bearer. Bots can instead sign requests with an API key, which needs the in scope
+    x-scope (read by default). Endpoints marked x-second-factor also require a two-factor authentication (2FA) code in the Bourse-Code
+    header, and a real market requires you to enrol before using them. Endpoints that let an operator change state declare x-worst-case. If
+    its harm is loss, a real market requires four-eyes approval, except in the cases listed under alone. Live data is available over
+    WebSocket: /v1/marketdata/stream for market data, /v1/analysis/stream for states, signals and news, and /v1/stream for your account.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -25,27 +25,27 @@ security:
   - session: []
   - key: []
 tags:
-  - {name: Sessions, description: 'Logging in and out, the time of the server, and this document'}
+  - {name: Sessions, description: 'Login, logout, server time and this document'}
   - {name: Users, description: 'Users with their passwords, API keys and preferences'}
-  - {name: Orders, description: 'Placing, changing and cancelling orders, and what became of them'}
+  - {name: Orders, description: 'Order entry, order status and executions'}
   - {name: Firms, description: 'Brokers with their members, customers and allocations'}
   - {name: Accounts, description: 'Accounts with their balances, positions, limits and verification'}
-  - {name: Transfers, description: 'Money and shares that enter or leave the exchange'}
-  - {name: Services, description: 'The answers of the bank and the identity service to their webhooks'}
+  - {name: Transfers, description: Deposits and withdrawals of cash and shares}
+  - {name: Services, description: Callbacks for the bank and the identity service}
   - {name: Routing, description: 'Orders that an algorithm splits over time and venues'}
-  - {name: Instruments, description: 'What is traded, and by which rules'}
+  - {name: Instruments, description: 'Assets, instruments and trading rules'}
   - {name: MarketData, description: 'Order books, trades and candles of the exchange'}
   - {name: Market, description: 'The trading day and the state of the whole market'}
-  - {name: Analysis, description: 'States, candles, signals and news of the analysed instruments'}
-  - {name: Alerts, description: 'Alerts on prices and signals, what has fired, and the webhook that gets it'}
-  - {name: Chat, description: 'Rooms and messages of the trading desk'}
-  - {name: Reports, description: 'Reports of trades, tax, settlement, compliance and risk'}
-  - {name: History, description: 'SQL queries of past days'}
-  - {name: Proposals, description: 'Calls that need a second operator'}
-  - {name: Audit, description: 'The log of what operators and users have done'}
+  - {name: Analysis, description: 'States, bars, signals and news from the signal service'}
+  - {name: Alerts, description: 'Price and signal alerts, their firings and webhooks'}
+  - {name: Chat, description: Trading desk chat}
+  - {name: Reports, description: 'Trade, tax, settlement, compliance and risk reports'}
+  - {name: History, description: SQL queries over historical data}
+  - {name: Proposals, description: Four-eyes approval}
+  - {name: Audit, description: The audit log of operator and user actions}
   - {name: Operations, description: 'Settings, processes, queues and latency of the running system'}
-  - {name: Feeds, description: 'Ticks from vendors, on a port of its own'}
-  - {name: Management, description: 'The cluster of the analysis, on the management port of each process'}
+  - {name: Feeds, description: 'Vendor tick ingestion, on a separate port'}
+  - {name: Management, description: 'Signal pipeline administration, on each process''s management port'}
 paths:
   /openapi.json:
     get:
@@ -65,13 +65,13 @@ paths:
     get:
       operationId: time
       tags: [Sessions]
-      summary: Get the time of the server
-      description: A client whose clock is wrong can sign its requests with this time.
+      summary: Get the server time
+      description: Use this time to sign requests if your clock is inaccurate.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
         '200':
-          description: The time of the server
+          description: The server time
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ServerTime'}
@@ -82,8 +82,8 @@ paths:
       tags: [Users]
       summary: Register as a trader
       description: >-
-        Send no access token. The new user can log in at once. To trade, open an account and have it verified. If registration is closed, an
-        operator must create the user.
+        Do not send an access token. The new user can log in immediately. To trade, open an account and have it verified. If registration is
+        closed, an operator must create the user.
       x-roles: [public]
       x-scope: credentials
       security: []
@@ -103,16 +103,16 @@ paths:
     post:
       operationId: demo
       tags: [Sessions]
-      summary: Create a demo trader with money
+      summary: Create a funded demo trader
       description: >-
-        Send no access token. The call needs a simulated market and a client on the machine of the exchange. The trader is logged in and has
-        a verified account with 100,000 USD. Its session ends after a year without a refresh.
+        Do not send an access token. Available only in a simulated market, to clients on the exchange's machine. The trader is logged in and
+        has a verified account with 100,000 USD. The session expires after a year without a refresh.
       x-roles: [public]
       x-scope: credentials
       security: []
       responses:
         '201':
-          description: The new user and the tokens of its session
+          description: The new user and session tokens
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Tokens'}
@@ -122,8 +122,8 @@ paths:
       tags: [Users]
       summary: Give your demo trader a name and a password
       description: >-
-        It works once, for a user from POST /v1/demo. The user can then log in with the new name, and keeps its session, keys, account and
-        first name.
+        A user created by POST /v1/demo can do this once, and can then log in with the new name. The session, keys, account and original
+        user name are preserved.
       x-roles: [trader]
       x-scope: credentials
       requestBody:
@@ -133,7 +133,7 @@ paths:
             schema: {$ref: '#/components/schemas/Credentials'}
       responses:
         '200':
-          description: The user with its new name
+          description: The updated user
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -164,12 +164,12 @@ paths:
     get:
       operationId: secondFactor
       tags: [Users]
-      summary: Get the state of your second factor
-      description: A second factor is an authenticator app (TOTP, RFC 6238) with ten recovery codes.
+      summary: Get your 2FA status
+      description: Two-factor authentication (2FA) uses an authenticator app (TOTP, RFC 6238) and ten recovery codes.
       x-roles: [trader, operator, auditor]
       responses:
         '200':
-          description: Whether you have one
+          description: Your 2FA status
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SecondFactor'}
@@ -177,10 +177,10 @@ paths:
     post:
       operationId: enrolSecondFactor
       tags: [Users]
-      summary: Begin to enrol a second factor
+      summary: Start 2FA enrolment
       description: >-
-        Put the secret into your app, then confirm it within 15 minutes. Nothing changes until then. To replace a factor, send one of its
-        codes in the header Bourse-Code.
+        Add the secret to your authenticator app, then confirm it within 15 minutes. Nothing changes until you confirm. To replace an
+        authenticator, send its current code in the Bourse-Code header.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
@@ -200,10 +200,10 @@ paths:
     put:
       operationId: confirmSecondFactor
       tags: [Users]
-      summary: Confirm a second factor with its first code
+      summary: Confirm 2FA enrolment
       description: >-
-        All your sessions end, and the answer has a new one. Your keys are revoked unless keepKeys is true. Only this answer has the
-        recovery codes.
+        Ends all your sessions and returns a new session. Your keys are revoked unless keepKeys is true. The recovery codes are shown only
+        once.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
@@ -222,15 +222,15 @@ paths:
     delete:
       operationId: removeSecondFactor
       tags: [Users]
-      summary: Remove your second factor
-      description: Operators and auditors of a real market can only replace theirs.
+      summary: Disable 2FA
+      description: In a real market, operators and auditors can replace their authenticator but cannot disable 2FA.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       x-second-factor: true
       responses:
         '200':
-          description: The state without it
+          description: Your updated 2FA status
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SecondFactor'}
@@ -240,7 +240,7 @@ paths:
       operationId: renewRecoveryCodes
       tags: [Users]
       summary: Get new recovery codes
-      description: The old codes stop working. Only this answer has the new ones.
+      description: Invalidates the old codes. The new codes are shown only once.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
@@ -269,7 +269,7 @@ paths:
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of users}
       responses:
         '200':
-          description: A page of users, and the number of all that match
+          description: A page of users, and the total number of matches
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Users'}
@@ -302,10 +302,10 @@ paths:
     get:
       operationId: user
       tags: [Users]
-      summary: Get a user with its keys and the number of its sessions
+      summary: Get a user, including API keys and session count
       x-roles: [operator, auditor]
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
       responses:
         '200':
           description: The user
@@ -317,7 +317,7 @@ paths:
       operationId: changeUser
       tags: [Users]
       summary: Disable or enable a user
-      description: The sessions of a disabled user end, and its keys are rejected. The last operator cannot be disabled.
+      description: Disabling a user ends their sessions and blocks their keys. The last operator cannot be disabled.
       x-roles: [operator]
       x-scope: credentials
       x-worst-case:
@@ -327,7 +327,7 @@ paths:
         alone:
           - {enabled: [false], reason: any, facts.role: [trader]}
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
       requestBody:
         required: true
         content:
@@ -335,7 +335,7 @@ paths:
             schema: {$ref: '#/components/schemas/UserChange'}
       responses:
         '200':
-          description: The user after the change
+          description: The updated user
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -344,8 +344,8 @@ paths:
     put:
       operationId: changeRole
       tags: [Users]
-      summary: Give a user another role
-      description: All sessions of the user end, and its keys are revoked. The owner of an account and the last operator keep their roles.
+      summary: Change a user's role
+      description: Ends the user's sessions and revokes their keys. You cannot change the role of an account owner or the last operator.
       x-roles: [operator]
       x-scope: credentials
       x-worst-case:
@@ -354,7 +354,7 @@ paths:
         facts: {call: user, fields: [role, account, firm, secondFactor]}
       x-second-factor: true
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
       requestBody:
         required: true
         content:
@@ -362,7 +362,7 @@ paths:
             schema: {$ref: '#/components/schemas/RoleChange'}
       responses:
         '200':
-          description: The user after the change
+          description: The updated user
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -371,7 +371,7 @@ paths:
     put:
       operationId: attachAccount
       tags: [Users]
-      summary: Attach an account that has no user
+      summary: Attach an orphaned account to a user
       description: >-
         The trader becomes the owner of the account with its money, orders and verification, so check the person's identity first. The
         trader must have no other open account.
@@ -383,7 +383,7 @@ paths:
         facts: {call: user, fields: [role, account, firm, secondFactor]}
       x-second-factor: true
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
       requestBody:
         required: true
         content:
@@ -399,8 +399,8 @@ paths:
     delete:
       operationId: detachAccount
       tags: [Users]
-      summary: Undo the attachment of an account
-      description: A user who has handed in identity documents keeps the account.
+      summary: Detach an account from a user
+      description: An account cannot be detached once the user has submitted identity documents.
       x-roles: [operator]
       x-scope: credentials
       x-worst-case:
@@ -409,7 +409,7 @@ paths:
         facts: {call: user, fields: [role, account, firm, secondFactor]}
       x-second-factor: true
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
       responses:
         '200':
           description: The account has no user
@@ -421,12 +421,12 @@ paths:
     get:
       operationId: unattachedAccounts
       tags: [Users]
-      summary: List the accounts that have no user
-      description: These are the open accounts whose users the database has lost. For the next page, set after to next.
+      summary: List orphaned accounts
+      description: Returns open accounts whose users are missing from the database. To get the next page, pass next as after.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only accounts with a higher number}
-        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum page size}
       responses:
         '200':
           description: A page of accounts
@@ -438,8 +438,8 @@ paths:
     put:
       operationId: resetPassword
       tags: [Users]
-      summary: Reset the password of a user
-      description: All sessions of the user end. Its keys are revoked unless keepKeys is true.
+      summary: Reset a user's password
+      description: Ends the user's sessions, and revokes their keys unless keepKeys is true.
       x-roles: [operator]
       x-scope: credentials
       x-worst-case:
@@ -448,7 +448,7 @@ paths:
         facts: {call: user, fields: [role, account, firm, secondFactor]}
       x-second-factor: true
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
       requestBody:
         required: true
         content:
@@ -465,8 +465,8 @@ paths:
     delete:
       operationId: resetSecondFactor
       tags: [Users]
-      summary: Remove the second factor of a user who has lost it
-      description: All sessions of the user end, and its keys are revoked. The password stays.
+      summary: Reset a user's 2FA
+      description: Ends the user's sessions and revokes their keys. The password is unchanged.
       x-roles: [operator]
       x-scope: credentials
       x-worst-case:
@@ -475,10 +475,10 @@ paths:
         facts: {call: user, fields: [role, account, firm, secondFactor]}
       x-second-factor: true
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
       responses:
         '200':
-          description: The user after the change
+          description: The updated user
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -487,12 +487,12 @@ paths:
     delete:
       operationId: endSessions
       tags: [Users]
-      summary: End all sessions of a user
+      summary: End a user's sessions
       x-roles: [operator]
       x-scope: credentials
       x-worst-case: {harm: outage, can: sign a user out}
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
       responses:
         '200':
           description: The number of ended sessions
@@ -504,14 +504,14 @@ paths:
     delete:
       operationId: revokeUserKey
       tags: [Users]
-      summary: Revoke a key of a user
+      summary: Revoke a user's API key
       description: Connections that use the key are closed.
       x-roles: [operator]
       x-scope: credentials
       x-worst-case: {harm: outage, can: lock a user's program out}
       parameters:
-        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
-        - {name: key, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Id of the key}
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
+        - {name: key, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Key ID}
       responses:
         '200':
           description: The key was revoked. The body is an empty object
@@ -528,7 +528,7 @@ paths:
       x-roles: [operator, auditor]
       parameters:
         - $ref: '#/components/parameters/After'
-        - {name: show, in: query, schema: {type: string, enum: [open, all], default: open}, description: all also has decided and expired ones}
+        - {name: show, in: query, schema: {type: string, enum: [open, all], default: open}, description: Use all to include decided and expired proposals}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of proposals}
       responses:
         '200':
@@ -540,10 +540,10 @@ paths:
     post:
       operationId: propose
       tags: [Proposals]
-      summary: Ask a second operator to approve a call
+      summary: Submit a request for four-eyes approval
       description: >-
-        Use it for a call that was refused with the code second-operator-needed. Nothing is executed yet. The proposal expires after 24
-        hours.
+        Use this after a request is rejected with second-operator-needed. Nothing is executed until another operator approves it. The
+        proposal expires after 24 hours.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: none, can: ask another operator}
@@ -563,15 +563,15 @@ paths:
     delete:
       operationId: refuseProposal
       tags: [Proposals]
-      summary: Refuse a proposal, or withdraw one's own
+      summary: Reject or withdraw a proposal
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: outage, can: block what other operators propose}
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the proposal}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Proposal ID}
       responses:
         '200':
-          description: The refused proposal
+          description: The rejected proposal
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Proposal'}
@@ -580,19 +580,19 @@ paths:
     post:
       operationId: approveProposal
       tags: [Proposals]
-      summary: Approve the proposal of another operator, and so execute its call
+      summary: Approve and execute another operator's proposal
       description: >-
-        If the proposed call is refused, its error is the answer, and the proposal stays open. After a status of 500 or more, look whether
-        the call has had its effect before you propose it again.
+        If the proposed request is rejected, its error is returned and the proposal stays open. After a 5xx status, check whether the
+        request took effect before proposing it again.
       x-roles: [operator]
       x-scope: credentials
       x-worst-case: {harm: none, can: execute what another operator has proposed}
       x-second-factor: true
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the proposal}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Proposal ID}
       responses:
         '200':
-          description: The proposal, with the answer of its call
+          description: The proposal, including the executed request's response
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Proposal'}
@@ -603,18 +603,18 @@ paths:
       tags: [Audit]
       summary: Read the audit log
       description: >-
-        The log has the calls of operators, except public ones. It also has the calls of all users about logins, passwords, users and keys,
-        the reads of reports and of the history, and the changes by bourse config and bourse engine. For the next page, set after to next.
-        The last page has no next, and other pages can be short or empty.
+        The log records operator requests to non-public endpoints, all requests involving logins, passwords, users and keys, report and
+        history queries, and changes made with bourse config and bourse engine. To get the next page, pass next as after. The last page
+        omits next, and other pages can be short or empty.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only entries that follow this one}
-        - {name: order, in: query, schema: {type: string, enum: [oldest, newest], default: oldest}, description: Which entries come first}
-        - {name: show, in: query, schema: {type: string, enum: [all, changes], default: all}, description: changes leaves out calls that only read}
+        - {name: order, in: query, schema: {type: string, enum: [oldest, newest], default: oldest}, description: Sort order}
+        - {name: show, in: query, schema: {type: string, enum: [all, changes], default: all}, description: Use changes to exclude read-only requests}
         - {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Start of the period}
         - {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'End of the period, exclusive'}
-        - {name: user, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: Only calls of this user}
-        - {name: call, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: Only calls with this operationId}
+        - {name: user, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: Only requests by this user}
+        - {name: call, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: Only requests with this operationId}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of entries}
       responses:
         '200':
@@ -627,10 +627,10 @@ paths:
     post:
       operationId: recordRead
       tags: [Audit]
-      summary: Record a read of a report or of the history
+      summary: Record a report or history query
       description: >-
-        Reporting and the history make this call with the access token of the user who reads, and refuse the read if it fails. Clients do
-        not need it. The entries of a user have a limit of bytes a day.
+        Internal. The reporting and history services call this with the user's access token, and reject the query if it cannot be recorded.
+        Each user has a daily byte quota.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: add a read in the caller's name to the audit log}
@@ -641,7 +641,7 @@ paths:
             schema: {$ref: '#/components/schemas/ReportedRead'}
       responses:
         '200':
-          description: The audit log has the read
+          description: The query was recorded
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecordedRead'}
@@ -650,10 +650,10 @@ paths:
     get:
       operationId: checkAudit
       tags: [Audit]
-      summary: Check that no entry of the audit log was changed or removed
+      summary: Verify the audit log's integrity
       description: >-
-        The hash of each entry covers the entry before. A response checks some thousand entries. If it has next, set after to next to check
-        the following ones. Note last and hash elsewhere: if newer entries are removed together, only your note shows it.
+        Entries form a hash chain. Each request verifies a few thousand entries, so pass next as after to continue. Store last and hash
+        externally, because that is the only way to detect truncation of the log.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Check entries with a higher number}
@@ -670,9 +670,8 @@ paths:
       tags: [Sessions]
       summary: Log in
       description: >-
-        Send no access token with this call. If you have a second factor, send a code in the header Bourse-Code. After several wrong
-        passwords or codes, the response has status 429. Its header Retry-After has the seconds to wait. A user can have 20 sessions. A
-        further login ends the oldest one.
+        Do not send an access token. If you use 2FA, send a code in the Bourse-Code header. Repeated incorrect passwords or codes return 429
+        with a Retry-After header. A user can have 20 sessions, after which each login ends the oldest session.
       x-roles: [public]
       x-scope: credentials
       x-second-factor: true
@@ -692,10 +691,10 @@ paths:
     put:
       operationId: refresh
       tags: [Sessions]
-      summary: Get new tokens for your session
+      summary: Refresh your session
       description: >-
-        Send no access token with this call. Each refresh token works once. If it is used again, the session ends. A page that logged in
-        with its origin in the header Bourse-Page sends that header and its cookie instead of a body.
+        Do not send an access token. Refresh tokens are single-use, and reusing one ends the session. A web page that logged in with its
+        origin in the Bourse-Page header sends that header and its cookie instead of a body.
       x-roles: [public]
       x-scope: credentials
       security: []
@@ -715,7 +714,7 @@ paths:
       operationId: logOut
       tags: [Sessions]
       summary: Log out
-      description: The session of the access token ends.
+      description: Ends the current session.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
@@ -748,7 +747,7 @@ paths:
       operationId: preferences
       tags: [Users]
       summary: List your preferences
-      description: Preferences are JSON documents that only you can read, such as the layouts of the page.
+      description: Preferences are private JSON documents, such as web UI layouts.
       x-roles: [trader, operator, auditor]
       responses:
         '200':
@@ -762,10 +761,10 @@ paths:
       operationId: preference
       tags: [Users]
       summary: Get a preference
-      description: If you have not saved this document, the answer has no content.
+      description: If you have not saved this document, the response has no content.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
+        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Document name}
       responses:
         '200':
           description: The document
@@ -777,12 +776,12 @@ paths:
       operationId: savePreference
       tags: [Users]
       summary: Save a preference
-      description: You can have 64 documents with 1 MiB in all, or 32 KiB until you are verified.
+      description: You can store 64 documents totalling 1 MiB, or 32 KiB until you are verified.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
-        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
+        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Document name}
       requestBody:
         required: true
         content:
@@ -798,15 +797,15 @@ paths:
     post:
       operationId: mergePreference
       tags: [Users]
-      summary: Change items of a preference
+      summary: Merge changes into a preference
       description: >-
-        The changes are applied together and in order, and all other items stay. A change within an item that was removed does nothing. A
-        document that you have not saved begins as an empty object. The limits are those of saving.
+        Changes are applied atomically and in order, leaving other items unchanged. Changes inside a removed item are ignored. A new
+        document starts as an empty object. The same limits apply as when saving.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
-        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
+        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Document name}
       requestBody:
         required: true
         content:
@@ -823,12 +822,12 @@ paths:
       operationId: deletePreference
       tags: [Users]
       summary: Delete a preference
-      description: An unknown name is no error.
+      description: Succeeds even if the document does not exist.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
-        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
+        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Document name}
       responses:
         '200':
           description: The name of the deleted document
@@ -840,11 +839,11 @@ paths:
     get:
       operationId: alerts
       tags: [Alerts]
-      summary: List your alerts and what has fired
+      summary: List your alerts and their firings
       description: Your last 100 firings are kept, or 20 until you are verified.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: version, in: query, schema: {type: string, minLength: 1, maxLength: 20}, description: 'The version of your last answer. If nothing has changed, the answer has no other field'}
+        - {name: version, in: query, schema: {type: string, minLength: 1, maxLength: 20}, description: 'The version from your last response. If nothing has changed, only the version is returned'}
       responses:
         '200':
           description: Your alerts, firings and webhook
@@ -857,12 +856,12 @@ paths:
       operationId: setAlert
       tags: [Alerts]
       summary: Create or change an alert
-      description: It waits from now on. You can have 100 alerts, or 20 until you are verified. An API key needs the scope trade.
+      description: The alert is active immediately. You can have 100 alerts, or 20 until you are verified. API keys need the trade scope.
       x-roles: [trader, operator, auditor]
       x-scope: trade
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Id that you choose}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: ID that you choose}
       requestBody:
         required: true
         content:
@@ -879,12 +878,12 @@ paths:
       operationId: deleteAlert
       tags: [Alerts]
       summary: Delete an alert
-      description: An unknown id is no error.
+      description: Succeeds even if the alert does not exist.
       x-roles: [trader, operator, auditor]
       x-scope: trade
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Id that you choose}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: ID that you choose}
       responses:
         '200':
           description: Your alerts, firings and webhook afterwards
@@ -897,7 +896,7 @@ paths:
       operationId: markFiringsSeen
       tags: [Alerts]
       summary: Mark firings as seen
-      description: The page announces the others when you return.
+      description: The web UI notifies you of unseen firings when you return.
       x-roles: [trader, operator, auditor]
       x-scope: trade
       x-worst-case: {harm: none, can: change the caller's own data}
@@ -918,7 +917,7 @@ paths:
       operationId: setWebhook
       tags: [Alerts]
       summary: Set the webhook for your alerts
-      description: Each call creates a new secret, which only its answer has.
+      description: Each request generates a new secret, which is shown only once.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
@@ -938,7 +937,7 @@ paths:
       operationId: deleteWebhook
       tags: [Alerts]
       summary: Delete your webhook
-      description: Firings that wait for it are not sent.
+      description: Pending deliveries are discarded.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
@@ -954,13 +953,13 @@ paths:
       operationId: testWebhook
       tags: [Alerts]
       summary: Send a test to your webhook
-      description: It sends a message of the type alert.test once.
+      description: Sends a single alert.test message.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       responses:
         '200':
-          description: How the request has ended
+          description: The delivery result
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookOutcome'}
@@ -982,8 +981,7 @@ paths:
       operationId: createKey
       tags: [Users]
       summary: Create an API key
-      description: >-
-        Programs sign their requests with the secret of the key. Only this response contains the secret. A user can have 20 keys.
+      description: Bots sign requests with the key's secret, which is shown only once. A user can have 20 keys.
       x-roles: [trader, operator, auditor]
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
@@ -1010,7 +1008,7 @@ paths:
       x-scope: credentials
       x-worst-case: {harm: none, can: change the caller's own data}
       parameters:
-        - {name: key, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Id of the key}
+        - {name: key, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Key ID}
       responses:
         '200':
           description: The key was revoked. The body is an empty object
@@ -1024,17 +1022,16 @@ paths:
       tags: [Orders]
       summary: Place an order
       description: >-
-        Prices follow the tickSize or tickTable of the instrument, and quantities are multiples of its lotSize. Limit orders need a price.
-        Stop orders need a stopPrice, and stop-limit orders need both. A stop order to buy also needs a price, the highest one that it may
-        pay, unless it is reduceOnly. timeInForce decides how long the order stays open: gtc until you cancel it, day until the trading day
-        ends, gtd until expireTime. With ioc, the order trades at once and the rest is cancelled. With fok, it trades completely at once or
-        is rejected. fok-budget is fok for limit orders with funds in place of a price: a buy costs at most the funds, and a sell yields at
-        least the funds. A limit or market order with opg only takes part in the next opening auction, with cls in the closing auction, and
-        with gfa in each auction of the day. In an auction, a market order waits for its end, and a buy holds a fifth more than the last
-        price. To repeat a request safely, send a clientOrderId. The exchange then places the order only once. It recognises the id while
-        the order is open, for 15 seconds, and while it is one of the account's latest 10. An order needs a quantity or an amount. An oco
-        order rests at its price, and becomes a stop order at its stopPrice. docs/concepts/orders.md explains oco, trailing stop and bracket
-        orders.
+        Prices must follow the instrument's tickSize or tickTable, and quantities must be multiples of its lotSize. Every order needs a
+        quantity or an amount. Limit orders need a price, stop orders need a stopPrice, and stop-limit orders need both. A buy stop order
+        also needs a maximum price, unless it is reduceOnly. timeInForce sets how long the order stays open: gtc until cancelled, day until
+        the trading day ends, and gtd until expireTime. An ioc order fills what it can immediately, and the remainder is cancelled. A fok
+        order fills completely or is rejected. fok-budget is a fok limit order with funds instead of a price, which caps a buy's cost or
+        sets a sell's minimum proceeds. Limit and market orders can be restricted to the next opening auction (opg), the closing auction
+        (cls) or all of the day's auctions (gfa). During an auction, a market order waits for the uncross, and a buy reserves 20 % above the
+        last price. Send a clientOrderId to make retries idempotent. Duplicates are detected while the order is open, for 15 seconds, and
+        while it is among the account's latest 10. An oco order rests at its price and becomes a stop order at its stopPrice. See
+        docs/concepts/orders.md for oco, trailing stop and bracket orders.
       x-roles: [trader]
       x-scope: trade
       parameters:
@@ -1046,7 +1043,7 @@ paths:
             schema: {$ref: '#/components/schemas/NewOrder'}
       responses:
         '201':
-          description: The new order, with the quantity that it has traded at once
+          description: The new order, including any immediate fills
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderAnswer'}
@@ -1075,7 +1072,7 @@ paths:
             schema: {$ref: '#/components/schemas/NewOrder'}
       responses:
         '200':
-          description: The verdict, also if the order would be rejected
+          description: The preview, even if the order would be rejected
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderPreview'}
@@ -1085,10 +1082,10 @@ paths:
       operationId: order
       tags: [Orders]
       summary: Get an order
-      description: Traders see only their own orders. By default, the newest 200,000 ended orders of the exchange are stored.
+      description: Traders see only their own orders. By default, the latest 200,000 ended orders of the exchange are stored.
       x-roles: [trader, auditor]
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'ID, or client: and the clientOrderId'}
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
         '200':
@@ -1100,14 +1097,14 @@ paths:
     put:
       operationId: replaceOrder
       tags: [Orders]
-      summary: Change an open order
+      summary: Amend an open order
       description: >-
-        An absent field stays unchanged. The order loses its place in the queue if a price or its peak changes or its quantity grows. If the
-        new quantity is not above the filled quantity, the order is cancelled.
+        Omitted fields are unchanged. The order loses time priority if a price or its display quantity changes, or if its quantity
+        increases. If the new quantity does not exceed the filled quantity, the order is cancelled.
       x-roles: [trader]
       x-scope: trade
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'ID, or client: and the clientOrderId'}
         - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
         required: true
@@ -1116,7 +1113,7 @@ paths:
             schema: {$ref: '#/components/schemas/Replacement'}
       responses:
         '200':
-          description: The order after the change
+          description: The updated order
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderAnswer'}
@@ -1128,7 +1125,7 @@ paths:
       x-roles: [trader]
       x-scope: trade
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'ID, or client: and the clientOrderId'}
         - {$ref: '#/components/parameters/FirmAccount'}
       responses:
         '200':
@@ -1142,12 +1139,12 @@ paths:
       operationId: orders
       tags: [Orders]
       summary: List orders, oldest first
-      description: For the next page, set after to next. The last page has no next, and other pages can be short or empty.
+      description: To get the next page, pass next as after. The last page omits next, and other pages can be short or empty.
       x-roles: [trader, auditor]
       parameters:
         - {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only orders in this instrument}
         - {name: status, in: query, schema: {type: string, enum: [open, ended, all], default: open}, description: ended means filled or cancelled}
-        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only orders with a higher id}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only orders with a higher ID}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of orders}
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
@@ -1164,7 +1161,7 @@ paths:
       x-roles: [trader]
       x-scope: trade
       parameters:
-        - {name: symbol, in: query, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: query, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
         - {$ref: '#/components/parameters/FirmAccount'}
         - {name: side, in: query, schema: {type: string, enum: [buy, sell]}, description: 'Cancels only the orders of this side. Default: both'}
       responses:
@@ -1181,7 +1178,7 @@ paths:
       summary: Place, change and cancel several orders
       description: >-
         The exchange executes the commands in order, with no other command in between. A rejected command does not stop the others. Each
-        command counts for the rate limit.
+        command counts towards the rate limit.
       x-roles: [trader]
       x-scope: trade
       parameters:
@@ -1203,7 +1200,7 @@ paths:
       operationId: cancelAfter
       tags: [Orders]
       summary: Set the dead man's switch
-      description: The exchange cancels all your open orders after the time, unless you make this call again before.
+      description: The exchange cancels all your open orders when the timeout expires. Call this endpoint again to reset the timer.
       x-roles: [trader]
       x-scope: trade
       parameters:
@@ -1225,7 +1222,7 @@ paths:
       operationId: cancelAll
       tags: [Orders]
       summary: Cancel all your open orders
-      description: Also stops your algorithms, which the response does not count.
+      description: Also cancels your algorithmic orders, which are not included in the count.
       x-roles: [trader]
       x-scope: trade
       parameters:
@@ -1244,8 +1241,8 @@ paths:
       tags: [Orders]
       summary: List executions, oldest first
       description: >-
-        An execution is a trade of one of your orders, with the terms that it has now. For the next page, set after to next. The last page
-        has no next, and other pages can be short or empty.
+        An execution is a fill of one of your orders, including any later correction. To get the next page, pass next as after. The last
+        page omits next, and other pages can be short or empty.
       x-roles: [trader, auditor]
       parameters:
         - {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only executions in this instrument}
@@ -1267,16 +1264,16 @@ paths:
     get:
       operationId: events
       tags: [Orders]
-      summary: List the events of your orders, oldest first
+      summary: List your order events, oldest first
       description: >-
-        The WebSocket /v1/stream sends the same events live. For the next page, set after to next. The last page has no next, and other
+        The WebSocket /v1/stream sends the same events live. To get the next page, pass next as after. The last page omits next, and other
         pages can be short or empty.
       x-roles: [trader]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: 'Only events after this sequence. Default: all'}
         - {$ref: '#/components/parameters/Timeline'}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of events}
-        - {name: balances, in: query, schema: {type: boolean, default: false}, description: Also lists each change of a balance}
+        - {name: balances, in: query, schema: {type: boolean, default: false}, description: Whether to include balance changes}
         - {$ref: '#/components/parameters/FirmAccount'}
       responses:
         '200':
@@ -1306,9 +1303,8 @@ paths:
       tags: [Accounts]
       summary: Open your account
       description: >-
-        Send your legal name and the names and digests of your documents, then each file with PUT /v1/account/documents/DIGEST. The identity
-        service or an operator then verifies the account. While it waits, or after a rejection, you can send another name or other documents
-        with the same call.
+        Submit your legal name and your documents' names and digests, then upload each file with PUT /v1/account/documents/DIGEST. The
+        identity service or an operator then verifies the account. You can resubmit while verification is pending or after a rejection.
       x-roles: [trader]
       x-scope: trade
       requestBody:
@@ -1318,7 +1314,7 @@ paths:
             schema: {$ref: '#/components/schemas/NewAccount'}
       responses:
         '201':
-          description: The account, which waits for verification
+          description: The account, pending verification
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Account'}
@@ -1327,10 +1323,10 @@ paths:
     put:
       operationId: sendDocument
       tags: [Accounts]
-      summary: Send the file of a document
+      summary: Upload an identity document
       description: >-
-        First list the document with POST /v1/account. The gateway stores the file encrypted, for the operators who verify the account. A
-        file can have 2 MB (gateway.max-document).
+        Declare the document with POST /v1/account first. The gateway stores the file encrypted for the operators who verify the account.
+        The maximum size is 2 MB (gateway.max-document).
       x-roles: [trader]
       x-scope: credentials
       parameters:
@@ -1351,7 +1347,7 @@ paths:
     put:
       operationId: killSwitch
       tags: [Accounts]
-      summary: Engage or release the kill switch of an account
+      summary: Engage or release an account's kill switch
       description: >-
         The firm roles admin and risk can engage it, and only operators release it. The kill switch cancels all open orders of the account.
         While it is engaged, the account cannot place orders or withdraw.
@@ -1372,7 +1368,7 @@ paths:
             schema: {$ref: '#/components/schemas/KillSwitch'}
       responses:
         '200':
-          description: The account after the change
+          description: The updated account
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Account'}
@@ -1382,13 +1378,13 @@ paths:
       operationId: accountOrders
       tags: [Accounts]
       summary: List the orders of any account, oldest first
-      description: For the next page, set after to next. The last page has no next, and other pages can be short or empty.
+      description: To get the next page, pass next as after. The last page omits next, and other pages can be short or empty.
       x-roles: [operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of an account or a firm}
         - {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only orders in this instrument}
         - {name: status, in: query, schema: {type: string, enum: [open, ended, all], default: open}, description: ended means filled or cancelled}
-        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only orders with a higher id}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only orders with a higher ID}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of orders}
       responses:
         '200':
@@ -1402,13 +1398,13 @@ paths:
       operationId: cancelAccountOrder
       tags: [Accounts]
       summary: Cancel an order of any account
-      description: The owner sees the reason requested, and the audit log names the operator.
+      description: The owner sees the cancel reason requested, and the audit log records the operator.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: outage, can: cancel an order that its owner needs}
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the account that has the order}
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'ID, or client: and the clientOrderId'}
       responses:
         '200':
           description: The cancelled order, with its filled and its cancelled quantity
@@ -1424,10 +1420,10 @@ paths:
       description: The gateway reads it from the outputs of the exchange.
       x-roles: [operator, auditor]
       parameters:
-        - {name: execution, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the execution of either side}
+        - {name: execution, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: ID of the execution of either side}
       responses:
         '200':
-          description: The trade as it is now
+          description: The trade's current state
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WholeTrade'}
@@ -1437,8 +1433,8 @@ paths:
     post:
       operationId: cancelTrade
       tags: [Accounts]
-      summary: Cancel a trade
-      description: In a real market, it needs a second operator. Shares, money and fees go back. It can be repeated safely.
+      summary: Bust a trade
+      description: Reverses the shares, cash and fees. Requires four-eyes approval in a real market. Retrying is safe.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -1446,7 +1442,7 @@ paths:
         can: take a trader's gain away
         facts: {call: tradeOfExecution, fields: [status, revision]}
       parameters:
-        - {name: execution, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the execution of either side}
+        - {name: execution, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: ID of the execution of either side}
       requestBody:
         required: true
         content:
@@ -1454,7 +1450,7 @@ paths:
             schema: {$ref: '#/components/schemas/TradeCancellation'}
       responses:
         '200':
-          description: The cancelled trade
+          description: The busted trade
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WholeTrade'}
@@ -1464,8 +1460,8 @@ paths:
     post:
       operationId: correctTrade
       tags: [Accounts]
-      summary: Correct the price or the quantity of a trade
-      description: In a real market, it needs a second operator. It can be repeated safely.
+      summary: Correct a trade's price or quantity
+      description: Requires four-eyes approval in a real market. Retrying is safe.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -1473,7 +1469,7 @@ paths:
         can: move money between the two sides of a trade
         facts: {call: tradeOfExecution, fields: [status, revision]}
       parameters:
-        - {name: execution, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the execution of either side}
+        - {name: execution, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: ID of the execution of either side}
       requestBody:
         required: true
         content:
@@ -1512,7 +1508,7 @@ paths:
     get:
       operationId: feeSchedule
       tags: [Accounts]
-      summary: Get the fee schedule of an account
+      summary: Get an account's fee schedule
       description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
@@ -1529,8 +1525,7 @@ paths:
       tags: [Accounts]
       summary: Set the fee schedule of an account or a firm
       description: >-
-        The schedule replaces the earlier one, and applies to new orders in all instruments instead of their fees. That of a firm applies to
-        its accounts that have none.
+        Replaces any existing schedule, and overrides instrument fees for new orders. A firm's schedule is the default for its accounts.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -1555,7 +1550,7 @@ paths:
       operationId: removeFeeSchedule
       tags: [Accounts]
       summary: Remove the fee schedule of an account or a firm
-      description: New orders then pay the schedule of the firm, or the fees of their instrument.
+      description: New orders fall back to the firm's schedule, or to the instrument's fees.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -1575,7 +1570,7 @@ paths:
     get:
       operationId: accountLimits
       tags: [Accounts]
-      summary: Get the limits of an account
+      summary: Get an account's limits
       description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
@@ -1590,10 +1585,10 @@ paths:
     put:
       operationId: setAccountLimits
       tags: [Accounts]
-      summary: Set limits of an account
+      summary: Set an account's limits
       description: >-
-        Traders need the firm role admin or risk. Only operators set the limits of a whole firm. The limits apply from the next order on, in
-        addition to those of the instruments. An absent limit stays unchanged, null removes it, and 0 allows nothing.
+        Traders need the firm role admin or risk. Only operators set the limits of a whole firm. The limits apply starting with the next
+        order, in addition to those of the instruments. An omitted limit is left unchanged, null removes it, and 0 allows nothing.
       x-roles: [trader, operator]
       x-scope: operate
       x-worst-case:
@@ -1632,10 +1627,9 @@ paths:
     put:
       operationId: setFirm
       tags: [Firms]
-      summary: Create a firm, or change the firm with this name
+      summary: Create or update a firm
       description: >-
-        The number of a firm stands for all its accounts in limits, kill switches, mass cancels, lists and reports. docs/guides/brokers.md
-        explains firms.
+        In limits, kill switches, mass cancels, lists and reports, a firm's number refers to all its accounts. See docs/guides/brokers.md.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -1660,9 +1654,10 @@ paths:
     post:
       operationId: openFirmAccounts
       tags: [Firms]
-      summary: Open accounts of a firm
+      summary: Open firm accounts
       description: >-
-        Traders need the firm role admin. The accounts are verified at once. A name that exists returns its account with status 200.
+        Traders need the firm role admin. The accounts are verified immediately. If a name already exists, that account is returned with
+        status 200.
       x-roles: [trader, operator]
       x-scope: operate
       x-worst-case: {harm: none, can: open empty accounts up to the maximum of the firm}
@@ -1684,7 +1679,7 @@ paths:
     get:
       operationId: members
       tags: [Firms]
-      summary: List the members of a firm
+      summary: List a firm's members
       description: Traders need the firm role admin.
       x-roles: [trader, operator, auditor]
       parameters:
@@ -1699,7 +1694,7 @@ paths:
     post:
       operationId: addMember
       tags: [Firms]
-      summary: Create a user who is a member of a firm
+      summary: Create a firm member
       description: Traders need the firm role admin.
       x-roles: [trader, operator]
       x-scope: credentials
@@ -1723,7 +1718,7 @@ paths:
     put:
       operationId: changeMember
       tags: [Firms]
-      summary: Change the role and the accounts of a member
+      summary: Change a member's role and accounts
       description: >-
         Traders need the firm role admin. The change also applies to open connections and to API keys. Without accounts, a member keeps the
         restriction, unless the new role is admin.
@@ -1755,15 +1750,15 @@ paths:
     get:
       operationId: memberAudit
       tags: [Firms]
-      summary: Read the audit log of a member
-      description: Traders need the firm role admin. For the next page, set after to next.
+      summary: Read a member's audit log
+      description: Traders need the firm role admin. To get the next page, pass next as after.
       x-roles: [trader]
       parameters:
         - {$ref: '#/components/parameters/Firm'}
         - {$ref: '#/components/parameters/Member'}
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only entries that follow this one}
-        - {name: order, in: query, schema: {type: string, enum: [oldest, newest], default: oldest}, description: Which entries come first}
-        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: order, in: query, schema: {type: string, enum: [oldest, newest], default: oldest}, description: Sort order}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum page size}
       responses:
         '200':
           description: A page of entries
@@ -1775,14 +1770,14 @@ paths:
     get:
       operationId: accounts
       tags: [Firms]
-      summary: List the accounts of a firm
-      description: Members get the accounts that they can read, and other traders get none. For the next page, set after to next.
+      summary: List a firm's accounts
+      description: Members get the accounts that they can read, and other traders get none. To get the next page, pass next as after.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: firm, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the firm. Only for operators and auditors}
-        - {name: search, in: query, schema: {type: string, minLength: 1, maxLength: 36}, description: A part of the name or the whole number}
+        - {name: firm, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Firm number. Only for operators and auditors}
+        - {name: search, in: query, schema: {type: string, minLength: 1, maxLength: 36}, description: 'Part of the name, or the full account number'}
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only accounts with a higher number}
-        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum page size}
       responses:
         '200':
           description: A page of accounts
@@ -1795,13 +1790,13 @@ paths:
       operationId: allocations
       tags: [Firms]
       summary: List allocations and give-ups, newest first
-      description: For the next page, set after to next. The last page has no next, and other pages can be short or empty.
+      description: To get the next page, pass next as after. The last page omits next, and other pages can be short or empty.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Members can omit it}
         - {name: status, in: query, schema: {type: string, enum: [pending, booked, refused, cancelled]}, description: Only this state}
-        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only lower ids}
-        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only lower IDs}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum page size}
       responses:
         '200':
           description: A page of allocations
@@ -1812,10 +1807,10 @@ paths:
     post:
       operationId: allocate
       tags: [Firms]
-      summary: Allocate trades of a block account, or give them up
+      summary: Allocate or give up a block account's trades
       description: >-
-        It needs the firm role admin, trader or back-office. Each receiver gets the average price and its share of the fees. To repeat a
-        request safely, send the same references.
+        Requires the firm role admin, trader or back-office. Each receiver gets the average price and its share of the fees. To retry
+        safely, send the same references.
       x-roles: [trader]
       x-scope: trade
       requestBody:
@@ -1834,13 +1829,12 @@ paths:
     put:
       operationId: endGiveUp
       tags: [Firms]
-      summary: Book, refuse or cancel a give-up
-      description: >-
-        It needs the firm role admin, trader or back-office. The receiving firm books or refuses, and the executing firm cancels.
+      summary: Book, reject or cancel a give-up
+      description: Requires the firm role admin, trader or back-office. The receiving firm books or rejects, and the executing firm cancels.
       x-roles: [trader]
       x-scope: trade
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the allocation}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Allocation ID}
       requestBody:
         required: true
         content:
@@ -1857,8 +1851,8 @@ paths:
     get:
       operationId: globalBook
       tags: [Routing]
-      summary: Get the global book
-      description: Joins the books of Bourse and of the venues in routing.markets. It can be crossed.
+      summary: Get the consolidated order book
+      description: Merges the books of Bourse and the venues in routing.markets. The result can be crossed.
       x-roles: [trader, operator, auditor]
       parameters:
         - $ref: '#/components/parameters/Symbol'
@@ -1903,7 +1897,7 @@ paths:
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
         - {name: status, in: query, schema: {type: string, enum: [open, all], default: all}, description: Orders to list}
-        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only orders with a higher id}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only orders with a higher ID}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of entries}
       responses:
         '200':
@@ -1934,7 +1928,7 @@ paths:
       summary: Get a parent order
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Order ID}
       responses:
         '200':
           description: The order
@@ -1946,11 +1940,11 @@ paths:
       operationId: changeParentOrder
       tags: [Routing]
       summary: Change, pause or resume a parent order
-      description: An absent field stays unchanged. The open quantity is planned again for the remaining time.
+      description: An omitted field is left unchanged. The open quantity is planned again for the remaining time.
       x-roles: [trader]
       x-scope: trade
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Order ID}
       requestBody:
         required: true
         content:
@@ -1958,7 +1952,7 @@ paths:
             schema: {$ref: '#/components/schemas/ParentOrderChange'}
       responses:
         '200':
-          description: The order after the change
+          description: The updated order
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ParentOrder'}
@@ -1971,7 +1965,7 @@ paths:
       x-roles: [trader]
       x-scope: trade
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Order ID}
       responses:
         '200':
           description: The order
@@ -1983,11 +1977,11 @@ paths:
     get:
       operationId: routingDecisions
       tags: [Routing]
-      summary: List and verify the routing decisions of an order
-      description: The gateway checks the seal of each record and calculates its decision again.
+      summary: List and verify an order's routing decisions
+      description: The gateway verifies each record's seal and recomputes its decision.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Order ID}
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only decisions with a higher number}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 100, default: 20}, description: Maximum number of entries}
       responses:
@@ -2001,7 +1995,7 @@ paths:
     get:
       operationId: positions
       tags: [Accounts]
-      summary: List the positions of an account with their profit, and its equity
+      summary: Get an account's positions, P&L and equity
       description: Traders see only their own accounts. Cost and profit come from the same lots as the tax report.
       x-roles: [trader, operator, auditor]
       parameters:
@@ -2017,8 +2011,8 @@ paths:
     post:
       operationId: deposit
       tags: [Transfers]
-      summary: Add money or shares that have arrived to an account
-      description: To repeat a request safely, send the same reference. The deposit is then made only once.
+      summary: Credit received cash or shares to an account
+      description: To retry safely, send the same reference. The deposit is then made only once.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: booking, can: credit money or shares that have not arrived}
@@ -2074,8 +2068,8 @@ paths:
       tags: [Transfers]
       summary: Request a withdrawal from your account
       description: >-
-        The account must be verified. API keys need the scope withdraw. The amount is held until the transfer has a final status. To repeat
-        a request safely, send the same reference. The withdrawal is then made only once.
+        The account must be verified. API keys need the withdraw scope. The amount is held until the transfer has a final status. To retry
+        safely, send the same reference. The withdrawal is then made only once.
       x-roles: [trader]
       x-scope: withdraw
       x-second-factor: true
@@ -2102,10 +2096,9 @@ paths:
     post:
       operationId: withdrawFees
       tags: [Transfers]
-      summary: Request a withdrawal from the account of the exchange
+      summary: Request a withdrawal from the exchange's account
       description: >-
-        The exchange receives all fees in account 0, and lends from it. What is lent cannot leave. An operator must approve the transfer,
-        whatever its amount.
+        Account 0 collects all fees and funds loans. Amounts on loan cannot be withdrawn. The transfer always requires operator approval.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: booking, can: pay the fees out}
@@ -2133,8 +2126,8 @@ paths:
       tags: [Transfers]
       summary: List deposits and withdrawals, newest first
       description: >-
-        Traders see only their own accounts. For the next page, set after to next. The last page has no next, and other pages can be short
-        or empty. The gateway stores all open transfers and the newest others.
+        Traders see only their own accounts. The gateway retains all open transfers and the most recent completed transfers. To get the next
+        page, pass next as after. The last page omits next, and other pages can be short or empty.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Only transfers of this account. Account 0 belongs to the exchange}
@@ -2142,7 +2135,7 @@ paths:
         - {name: type, in: query, schema: {type: string, enum: [deposit, withdrawal]}, description: Only transfers in this direction}
         - {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'Requested at this time or later'}
         - {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'Requested before this time'}
-        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only transfers with a lower id}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only transfers with a lower ID}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of transfers}
       responses:
         '200':
@@ -2155,10 +2148,10 @@ paths:
     put:
       operationId: changeTransfer
       tags: [Transfers]
-      summary: Approve or refuse a transfer
+      summary: Approve or reject a transfer
       description: >-
-        A requested transfer can become approved or refused. An approved one can be refused until it is sent. Without a bank, set sent
-        before you pay by hand, and then paid. Only the bank can report that a payment has failed.
+        A requested transfer can be set to approved or refused, and an approved transfer can be refused until it is sent. If no bank is
+        connected, set sent before paying manually, then set paid. Only the bank can report a failed payment.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -2167,7 +2160,7 @@ paths:
         alone:
           - {status: [sent, refused], reason: any}
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Transfer ID}
       requestBody:
         required: true
         content:
@@ -2175,7 +2168,7 @@ paths:
             schema: {$ref: '#/components/schemas/TransferChange'}
       responses:
         '200':
-          description: The transfer after the change
+          description: The updated transfer
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Transfer'}
@@ -2184,11 +2177,11 @@ paths:
       operationId: cancelTransfer
       tags: [Transfers]
       summary: Cancel a deposit or a withdrawal
-      description: This works until the bank has claimed the payment. API keys need the scope withdraw.
+      description: This works until the bank has claimed the payment. API keys need the withdraw scope.
       x-roles: [trader]
       x-scope: withdraw
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Transfer ID}
       responses:
         '200':
           description: The cancelled transfer
@@ -2200,11 +2193,11 @@ paths:
     get:
       operationId: destinations
       tags: [Transfers]
-      summary: List the destinations of withdrawals
+      summary: List withdrawal destinations
       description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Default: your only account, or for operators that of the exchange'}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Defaults to your only account, or to the exchange''s account for operators'}
       responses:
         '200':
           description: The destinations, oldest first
@@ -2215,7 +2208,7 @@ paths:
     post:
       operationId: addDestination
       tags: [Transfers]
-      summary: Add a destination for withdrawals
+      summary: Add a withdrawal destination
       description: >-
         The account must be verified, and the destination must belong to its owner, because the bank pays to the legal name. Operators add
         destinations only for the fees in account 0.
@@ -2224,7 +2217,7 @@ paths:
       x-worst-case: {harm: loss, can: send the fees to an accomplice}
       x-second-factor: true
       parameters:
-        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Default: your only account, or for operators that of the exchange'}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Defaults to your only account, or to the exchange''s account for operators'}
       requestBody:
         required: true
         content:
@@ -2247,13 +2240,13 @@ paths:
       operationId: removeDestination
       tags: [Transfers]
       summary: Remove a destination
-      description: Withdrawals that were requested before keep it.
+      description: Existing withdrawals still use the destination.
       x-roles: [trader, operator]
       x-scope: credentials
       x-worst-case: {harm: outage, can: delay a withdrawal of fees}
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the destination}
-        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Default: your only account, or for operators that of the exchange'}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Destination ID}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Defaults to your only account, or to the exchange''s account for operators'}
       responses:
         '200':
           description: The destination is removed
@@ -2265,10 +2258,10 @@ paths:
     put:
       operationId: setCreditLimit
       tags: [Accounts]
-      summary: Let an account borrow money and shares
+      summary: Set an account's credit limit
       description: >-
-        The account becomes a margin account, which is valued in the asset. A lower limit cancels the newest orders that borrow beyond it,
-        and leaves the positions. In a real market, a higher limit or another asset needs a second operator.
+        Makes the account a margin account, valued in the given asset. Lowering the limit cancels the most recent orders that exceed it, but
+        leaves positions open. In a real market, raising the limit or changing the asset requires four-eyes approval.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -2278,7 +2271,7 @@ paths:
         alone:
           - {asset: same, creditLimit: lower}
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the account}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
       requestBody:
         required: true
         content:
@@ -2295,15 +2288,15 @@ paths:
     post:
       operationId: liquidate
       tags: [Accounts]
-      summary: Close a position of an account that has borrowed
+      summary: Liquidate a borrower's position
       description: >-
-        The exchange places an order for the account, which closes as much of the position as can trade at once within the limit. The exits
-        of the position give way, and the account's other orders for the asset are cancelled.
+        The exchange places an order that closes as much of the position as can trade immediately within the limit price. It takes
+        precedence over the position's exit orders, and the account's other orders in the asset are cancelled.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: loss, can: close a customer's position at the price of an accomplice}
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the account}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
       requestBody:
         required: true
         content:
@@ -2320,8 +2313,8 @@ paths:
     get:
       operationId: loans
       tags: [Accounts]
-      summary: List the accounts that have borrowed, and what the exchange lends
-      description: The accounts have borrowed or lack margin, and the worst come first. The exchange lends what its own account 0 has.
+      summary: List borrowers and outstanding loans
+      description: Returns accounts with loans or a margin deficit, worst first. Loans are funded from account 0.
       x-roles: [operator, auditor]
       parameters:
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of accounts}
@@ -2336,10 +2329,10 @@ paths:
     put:
       operationId: freezeWithdrawals
       tags: [Transfers]
-      summary: Freeze or release the withdrawals of an account or a firm
+      summary: Freeze or unfreeze withdrawals for an account or firm
       description: >-
-        Owners can freeze their withdrawals, and only operators release them. New withdrawals are refused, and those that were not sent yet
-        wait. Trading goes on.
+        Owners can freeze their withdrawals, but only operators can unfreeze them. New withdrawals are rejected and unsent withdrawals are
+        held. Trading continues.
       x-roles: [trader, operator]
       x-scope: operate
       x-worst-case:
@@ -2366,9 +2359,8 @@ paths:
     put:
       operationId: freezeMarketWithdrawals
       tags: [Transfers]
-      summary: Freeze or release the withdrawals of all accounts
-      description: >-
-        New withdrawals are refused, and those that were not sent yet wait. Trading goes on. Accounts with a freeze of their own keep it.
+      summary: Freeze or unfreeze all withdrawals
+      description: New withdrawals are rejected and unsent withdrawals are held. Trading continues. Account-level freezes are unaffected.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -2401,7 +2393,7 @@ paths:
       x-scope: operate
       security: [{service: []}]
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Transfer ID}
       requestBody:
         required: true
         content:
@@ -2418,13 +2410,13 @@ paths:
     put:
       operationId: answerCheck
       tags: [Services]
-      summary: Answer an identity check
-      description: A check that was answered or replaced is refused with check-not-pending.
+      summary: Submit an identity check result
+      description: A check that was answered or replaced is rejected with check-not-pending.
       x-roles: [identity]
       x-scope: operate
       security: [{service: []}]
       parameters:
-        - {name: check, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Id of the check}
+        - {name: check, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Check ID}
       requestBody:
         required: true
         content:
@@ -2441,16 +2433,16 @@ paths:
     get:
       operationId: checkDocument
       tags: [Services]
-      summary: Get a file of an open identity check
+      summary: Download a document for a pending identity check
       description: The trader sends the files after the check has begun, so unknown-document can mean that a file is still on its way.
       x-roles: [identity]
       security: [{service: []}]
       parameters:
-        - {name: check, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Id of the check}
+        - {name: check, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Check ID}
         - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 hexadecimal digits in lower case}, description: Digest of the document}
       responses:
         '200':
-          description: The file and what it is
+          description: The file and its metadata
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DocumentFile'}
@@ -2461,13 +2453,13 @@ paths:
       tags: [Transfers]
       summary: Correct a transfer that was paid
       description: >-
-        The correction is a further transfer that refers to the corrected one. It changes the balance at once. All corrections together
-        reverse at most the first transfer.
+        Creates a new transfer that references the original and changes the balance immediately. In total, corrections cannot reverse more
+        than the original amount.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: booking, can: add to a balance or take from it}
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Transfer ID}
       requestBody:
         required: true
         content:
@@ -2489,7 +2481,7 @@ paths:
     get:
       operationId: verifications
       tags: [Accounts]
-      summary: List accounts that wait for verification
+      summary: List accounts pending verification
       description: The oldest request comes first.
       x-roles: [operator, auditor]
       parameters:
@@ -2506,14 +2498,14 @@ paths:
     get:
       operationId: document
       tags: [Accounts]
-      summary: Get the file of a document
+      summary: Download an identity document
       x-roles: [operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
         - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 hexadecimal digits in lower case}, description: Digest of the document}
       responses:
         '200':
-          description: The file and what it is
+          description: The file and its metadata
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DocumentFile'}
@@ -2522,7 +2514,7 @@ paths:
     get:
       operationId: verification
       tags: [Accounts]
-      summary: Get the documents of an account and the state of its verification
+      summary: Get an account's verification status and documents
       description: Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
@@ -2602,10 +2594,10 @@ paths:
     get:
       operationId: approvalLimit
       tags: [Instruments]
-      summary: Get the daily sum up to which transfers need no approval
+      summary: Get the daily auto-approval limit for transfers
       x-roles: [operator, auditor]
       parameters:
-        - {name: asset, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the asset}
+        - {name: asset, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Asset symbol}
       responses:
         '200':
           description: The limit
@@ -2616,10 +2608,10 @@ paths:
     put:
       operationId: setApprovalLimit
       tags: [Instruments]
-      summary: Set the daily sum up to which transfers need no approval
+      summary: Set the daily auto-approval limit for transfers
       description: >-
-        Up to this sum, the withdrawals of an account or a firm on one day in UTC are approved at once, and so are its deposits. The limit
-        of a new asset is 0.
+        An account's or firm's withdrawals are approved automatically up to this total per UTC day, and so are its deposits. The default is
+        0.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -2629,7 +2621,7 @@ paths:
         alone:
           - {amount: lower}
       parameters:
-        - {name: asset, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the asset}
+        - {name: asset, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Asset symbol}
       requestBody:
         required: true
         content:
@@ -2695,10 +2687,10 @@ paths:
     post:
       operationId: changeConfiguration
       tags: [Operations]
-      summary: Change the configuration while the processes run
+      summary: Change the configuration at runtime
       description: >-
-        All values change together. If one of them is not valid, nothing changes and the error has every fault. With a version, nothing
-        changes if the configuration has another one.
+        The update is atomic. If any value is invalid, nothing changes and the error lists every problem. If you pass a version, it must
+        match the current version.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -2742,8 +2734,8 @@ paths:
     get:
       operationId: configurationHistory
       tags: [Operations]
-      summary: Get the changes of the configuration
-      description: Has the newest changes, oldest first.
+      summary: Get the configuration history
+      description: Returns the most recent changes, oldest first.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only changes after this version}
@@ -2759,8 +2751,8 @@ paths:
     get:
       operationId: overview
       tags: [Operations]
-      summary: Count the members, and what waits for an operator
-      description: The answer names nobody, so the audit log leaves this call out.
+      summary: Get member counts and pending operator tasks
+      description: The response identifies no users, so this request is not audited.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2773,12 +2765,12 @@ paths:
     get:
       operationId: restrictedAccounts
       tags: [Accounts]
-      summary: List the accounts and firms that are stopped in some way
+      summary: List restricted accounts and firms
       description: Their kill switch is engaged, their withdrawals are frozen, or they lack margin.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only accounts with a higher number}
-        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum page size}
       responses:
         '200':
           description: A page of accounts
@@ -2791,11 +2783,11 @@ paths:
       operationId: fixSessions
       tags: [Operations]
       summary: List the FIX sessions that are logged on
-      description: The gateway asks all processes through Redis. While Redis is down, it lists only those of its own process.
+      description: The gateway queries all processes through Redis. If Redis is down, only local sessions are listed.
       x-roles: [operator, auditor]
       parameters:
-        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only sessions with a higher id}
-        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only sessions with a higher ID}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum page size}
       responses:
         '200':
           description: A page of sessions
@@ -2813,7 +2805,7 @@ paths:
       x-scope: operate
       x-worst-case: {harm: outage, can: disconnect a trader}
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the session}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Session ID}
       responses:
         '200':
           description: The session as it was before the Logout
@@ -2825,8 +2817,8 @@ paths:
     get:
       operationId: system
       tags: [Operations]
-      summary: Get the map of the running system
-      description: The gateway asks all processes through Redis. Without Redis, it knows only its own process.
+      summary: Get the system topology
+      description: The gateway queries all processes through Redis. Without Redis, it reports only its own process.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2840,7 +2832,7 @@ paths:
       operationId: queues
       tags: [Operations]
       summary: Get the queues, losses, drops and conflation
-      description: Counts begin with the start of each process.
+      description: Counters reset when a process restarts.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2853,14 +2845,14 @@ paths:
     get:
       operationId: latency
       tags: [Operations]
-      summary: Get the latency of each hop of an order and of a tick
+      summary: Get per-hop latency for orders and ticks
       description: The quantiles cover all messages in all processes, and are accurate to 1 %.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: seconds, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 60, default: 10}, description: 'The last 1, 10 or 60 seconds'}
       responses:
         '200':
-          description: The hops in the order of their flow
+          description: The hops in pipeline order
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SystemLatency'}
@@ -2869,12 +2861,12 @@ paths:
     get:
       operationId: bursts
       tags: [Operations]
-      summary: Get the traffic of a hop in windows of 5 ms
+      summary: Get a hop's traffic in 5 ms windows
       description: It counts ticks, states, commands or outputs in all processes.
       x-roles: [operator, auditor]
       parameters:
         - {name: hop, in: query, schema: {type: string, minLength: 1, maxLength: 64, default: match}, description: A hop of /v1/system/latency}
-        - {name: seconds, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 60, default: 10}, description: Number of the last seconds}
+        - {name: seconds, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 60, default: 10}, description: Lookback period in seconds}
       responses:
         '200':
           description: The count of each window
@@ -2886,8 +2878,8 @@ paths:
     get:
       operationId: breaches
       tags: [Operations]
-      summary: List the breaches of latency thresholds, newest first
-      description: Each process keeps its newest 32. Their traffic is empty in this list.
+      summary: List latency threshold breaches, newest first
+      description: Each process keeps its latest 32. Their traffic is empty in this list.
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -2901,10 +2893,10 @@ paths:
       operationId: breach
       tags: [Operations]
       summary: Get the traffic around a breach
-      description: It has up to 1,000 messages of the process on each side of the late one.
+      description: Returns up to 1,000 of the process's messages on each side of the late message.
       x-roles: [operator, auditor]
       parameters:
-        - {name: process, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 253}, description: Name of the process}
+        - {name: process, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 253}, description: Process name}
         - {name: time, in: path, required: true, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Time of the late message}
       responses:
         '200':
@@ -2917,7 +2909,7 @@ paths:
     get:
       operationId: kills
       tags: [Operations]
-      summary: List the last kills and what they lost, newest first
+      summary: List recent process kills and any data loss, newest first
       description: An outcome changes while its state is recovering.
       x-roles: [operator, auditor]
       responses:
@@ -2932,7 +2924,7 @@ paths:
       tags: [Operations]
       summary: Kill a process to test the failover
       description: >-
-        The process must have been started with node.killable. All processes must be ready, and the last kill must have its outcome.
+        The process must have been started with node.killable. All processes must be ready, and the previous kill must have a final outcome.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: outage, can: cause a failover}
@@ -2943,7 +2935,7 @@ paths:
             schema: {$ref: '#/components/schemas/NewKill'}
       responses:
         '200':
-          description: The kill. GET has its outcome later
+          description: The kill. Poll with GET for its outcome
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Kill'}
@@ -2966,7 +2958,7 @@ paths:
     get:
       operationId: corporateActions
       tags: [Instruments]
-      summary: List splits, dividends and changes of symbols, newest first
+      summary: List splits, dividends and symbol changes, newest first
       x-roles: [public, trader, operator, auditor]
       security: []
       parameters:
@@ -2985,10 +2977,10 @@ paths:
     post:
       operationId: scheduleCorporateAction
       tags: [Instruments]
-      summary: Schedule a split, a dividend or a change of symbol
+      summary: Schedule a split, a dividend or a symbol change
       description: >-
-        The action takes effect before the first phase of its ex-date, and cannot be undone then. It converts balances, prices and open
-        orders. A real market needs a second operator. The same action for the same date is refused, so a request can be repeated.
+        The action takes effect before the first phase of its ex-date, and is then irreversible. It adjusts balances, prices and open
+        orders. Requires four-eyes approval in a real market. Retrying is safe, because a duplicate action for the same date is rejected.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: loss, can: create shares or pay a dividend that no issuer has sent}
@@ -3009,12 +3001,12 @@ paths:
       operationId: cancelCorporateAction
       tags: [Instruments]
       summary: Cancel a corporate action before it takes effect
-      description: A real market needs a second operator.
+      description: Requires four-eyes approval in a real market.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: loss, can: withhold a dividend or a split}
       parameters:
-        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the action}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Action ID}
       responses:
         '200':
           description: The cancelled action
@@ -3028,8 +3020,8 @@ paths:
       tags: [Market]
       summary: Change a trading day
       description: >-
-        The actions open and close take effect now. With extend, the market closes later by the given minutes. With holiday, it stays closed
-        on the given date.
+        The open and close actions take effect immediately, extend postpones the close by the given seconds, and holiday keeps the market
+        closed on the given date.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: loss, can: open or close the market when only an accomplice expects it}
@@ -3040,7 +3032,7 @@ paths:
             schema: {$ref: '#/components/schemas/DayOverride'}
       responses:
         '200':
-          description: The calendar after the change
+          description: The updated calendar
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TradingCalendar'}
@@ -3049,7 +3041,7 @@ paths:
     put:
       operationId: changePhase
       tags: [Instruments]
-      summary: Change the phase of an instrument
+      summary: Change an instrument's phase
       description: >-
         In the phase continuous, orders trade on arrival. In pre-open and in auctions, orders are collected. In halted and closed, new
         orders are rejected. If the change ends an auction, the collected orders trade first. A change from halted to continuous begins with
@@ -3063,7 +3055,7 @@ paths:
         alone:
           - {phase: [halted], immediately: any}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3071,7 +3063,7 @@ paths:
             schema: {$ref: '#/components/schemas/PhaseChange'}
       responses:
         '200':
-          description: The instrument after the change
+          description: The updated instrument
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Instrument'}
@@ -3087,7 +3079,7 @@ paths:
       x-scope: operate
       x-worst-case: {harm: loss, can: leave the holders of a stock without a market for good}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       responses:
         '200':
           description: The number of cancelled orders
@@ -3100,12 +3092,12 @@ paths:
       operationId: cancelInstrument
       tags: [Instruments]
       summary: Cancel all open orders in an instrument
-      description: The call cancels the orders of all accounts.
+      description: The request cancels the orders of all accounts.
       x-roles: [operator]
       x-scope: operate
       x-worst-case: {harm: outage, can: empty a book}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
         - {name: side, in: query, schema: {type: string, enum: [buy, sell]}, description: 'Cancels only the orders of this side. Default: both'}
       responses:
         '200':
@@ -3118,16 +3110,16 @@ paths:
     post:
       operationId: hashBook
       tags: [Instruments]
-      summary: Make the core hash an order book
+      summary: Request an order book hash
       description: >-
-        The hash goes to all subscribers of the book in the WebSocket of market data. Calls within one second share a hash. A verified user
-        can have 10 hashes a second made, and the other callers of an address one.
+        The hash is published to all of the book's subscribers on the market data WebSocket. Requests within the same second share a hash.
+        The limit is 10 hashes per second per verified user, and one per second per IP address for other callers.
       x-roles: [public, trader, operator, auditor]
       x-scope: read
       x-worst-case: {harm: none, can: make the core hash a book}
       security: []
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       responses:
         '200':
           description: The book was hashed
@@ -3139,11 +3131,11 @@ paths:
     get:
       operationId: rules
       tags: [Instruments]
-      summary: Get the limits, bounds, fees, margin terms and price band of an instrument
+      summary: Get an instrument's limits, bounds, fees, margin terms and price band
       x-roles: [public, trader, operator, auditor]
       security: []
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       responses:
         '200':
           description: The values that apply to new orders
@@ -3155,9 +3147,10 @@ paths:
     put:
       operationId: setLimits
       tags: [Instruments]
-      summary: Set limits of an instrument
+      summary: Set an instrument's limits
       description: >-
-        The limits apply to each account from the next order on. An absent limit stays unchanged, null removes it, and 0 allows nothing.
+        The limits apply to each account starting with the next order. An omitted limit is left unchanged, null removes it, and 0 allows
+        nothing.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3167,7 +3160,7 @@ paths:
         alone:
           - {maxOrderQuantity: lower, maxOrderValue: lower, maxPosition: lower, maxDayVolume: lower}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3184,10 +3177,10 @@ paths:
     put:
       operationId: setBounds
       tags: [Instruments]
-      summary: Set the bounds of an instrument
+      summary: Set an instrument's bounds
       description: >-
-        The bounds limit the work that one command can cause. They apply from the next command on, and open orders stay. An absent bound
-        stays unchanged.
+        The bounds limit the work that one command can cause. They apply starting with the next command, and open orders stay. An omitted
+        bound is left unchanged.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3195,7 +3188,7 @@ paths:
         can: let one trader slow the exchange or shut small orders out
         facts: {call: rules, fields: [bounds]}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3212,9 +3205,9 @@ paths:
     put:
       operationId: setTicks
       tags: [Instruments]
-      summary: Set the tick size or the tick table of an instrument
+      summary: Set an instrument's tick size or tick table
       description: >-
-        The change applies at once. Open orders with a price that is no longer allowed are cancelled with the reason tick-size, and all
+        The change applies immediately. Open orders with a price that is no longer allowed are cancelled with the reason tick-size, and all
         others keep their priority. Past trades and orders keep their prices.
       x-roles: [operator]
       x-scope: operate
@@ -3223,7 +3216,7 @@ paths:
         can: cancel the orders of others and force prices far apart
         facts: {call: rules, fields: [ticks]}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3240,8 +3233,8 @@ paths:
     put:
       operationId: setFees
       tags: [Instruments]
-      summary: Set the fees of an instrument
-      description: The fees and their asset apply to new orders. An absent field stays unchanged.
+      summary: Set an instrument's fees
+      description: The fees and their asset apply to new orders. An omitted field is left unchanged.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3249,7 +3242,7 @@ paths:
         can: charge traders a trade's value or pay rebates to an accomplice
         facts: {call: rules, fields: [fees]}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3266,8 +3259,8 @@ paths:
     put:
       operationId: setMarginTerms
       tags: [Instruments]
-      summary: Set the margin that positions in an instrument need
-      description: The terms apply at once, also to existing positions. An absent term stays unchanged.
+      summary: Set an instrument's margin requirements
+      description: The terms apply immediately, including to existing positions. Omitted fields are unchanged.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3275,7 +3268,7 @@ paths:
         can: let an accomplice borrow without security or have other accounts liquidated
         facts: {call: rules, fields: [margin]}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3292,8 +3285,8 @@ paths:
     put:
       operationId: setMatchingPolicy
       tags: [Instruments]
-      summary: Set the matching policy of an instrument
-      description: The policy applies to all further trades, also to those of open orders.
+      summary: Set an instrument's matching policy
+      description: The policy applies to all future matches, including those involving existing orders.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3301,7 +3294,7 @@ paths:
         can: put an accomplice ahead of older orders
         facts: {call: instruments, fields: [instruments.matchingPolicy]}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3318,10 +3311,10 @@ paths:
     put:
       operationId: setPriceBand
       tags: [Instruments]
-      summary: Set the price band and the collar of an instrument
+      summary: Set an instrument's price band and collar
       description: >-
-        A trade outside the price band does not happen: an auction of two minutes starts in its place. The collar limits how far the price
-        of an order may be from the market price. An absent value stays unchanged, and null removes the band or the collar.
+        A trade outside the price band triggers a two-minute auction instead of executing. The collar limits how far an order's price can be
+        from the market price. Omitted fields are unchanged, and null removes the band or collar.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3329,7 +3322,7 @@ paths:
         can: let an accomplice trade with market and stop orders at any price
         facts: {call: rules, fields: [priceBand.bandBps, priceBand.collarBps]}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3346,7 +3339,7 @@ paths:
     get:
       operationId: market
       tags: [Market]
-      summary: Get whether the whole market is halted
+      summary: Get the market status
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -3362,7 +3355,7 @@ paths:
       summary: Halt or resume the whole market
       description: >-
         When the market resumes, each instrument returns to its earlier phase, or to the phase that is planned for this time. A reopening
-        auction comes before continuous trading. The call also ends a halt of the circuit breaker, or takes it over.
+        auction comes before continuous trading. The request also ends a halt of the circuit breaker, or takes it over.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3387,8 +3380,8 @@ paths:
     put:
       operationId: setDurations
       tags: [Instruments]
-      summary: Set the durations of the auctions of an instrument
-      description: The durations apply to auctions that begin from now on. An absent duration stays unchanged.
+      summary: Set an instrument's auction durations
+      description: The durations apply to auctions that begin from now on. An omitted duration is left unchanged.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3396,7 +3389,7 @@ paths:
         can: end auctions before others can react
         facts: {call: rules, fields: [durations]}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3413,7 +3406,7 @@ paths:
     put:
       operationId: setIndexWeight
       tags: [Market]
-      summary: Set the weight of an instrument in the index of the circuit breaker
+      summary: Set an instrument's weight in the circuit breaker index
       description: The index is the weighted mean of the changes of its members since their previous close.
       x-roles: [operator]
       x-scope: operate
@@ -3422,7 +3415,7 @@ paths:
         can: let an accomplice trigger the circuit breaker or turn it off
         facts: {call: circuitBreaker, fields: [members.weight]}
       parameters:
-        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Instrument symbol}
       requestBody:
         required: true
         content:
@@ -3440,7 +3433,7 @@ paths:
       operationId: circuitBreaker
       tags: [Market]
       summary: Get the circuit breaker and its index
-      description: An index without members halts nothing.
+      description: The circuit breaker is inactive if its index has no members.
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -3454,7 +3447,7 @@ paths:
       operationId: setCircuitBreaker
       tags: [Market]
       summary: Set the levels and times of the circuit breaker
-      description: The three levels must rise. An absent setting stays unchanged.
+      description: The three levels must be in ascending order. Omitted fields are unchanged.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3477,7 +3470,7 @@ paths:
     get:
       operationId: capacities
       tags: [Market]
-      summary: Get the capacities of the exchange, and how much of them is used
+      summary: Get capacity limits and usage
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -3489,10 +3482,10 @@ paths:
     put:
       operationId: setCapacities
       tags: [Market]
-      summary: Set the capacities of the exchange
+      summary: Set capacity limits
       description: >-
-        The exchange rejects orders, accounts and deposits beyond its capacities. A higher capacity needs more memory. An absent capacity
-        stays unchanged.
+        The exchange rejects orders, accounts and deposits beyond its capacities. A higher capacity needs more memory. An omitted capacity
+        is left unchanged.
       x-roles: [operator]
       x-scope: operate
       x-worst-case:
@@ -3516,7 +3509,7 @@ paths:
     get:
       operationId: marketInstruments
       tags: [MarketData]
-      summary: List instruments with the statistics of the day
+      summary: List instruments with daily statistics
       description: No login needed. The instruments are sorted by symbol.
       security: []
       parameters:
@@ -3539,8 +3532,8 @@ paths:
       tags: [MarketData]
       summary: Get the best bid and the best offer
       description: >-
-        No login needed. Without startTime and endTime, the response has the current prices. Otherwise it has past prices, one pair for each
-        second in which the book changed.
+        No login needed. Without startTime and endTime, the response contains the current prices. Otherwise it has past prices, one pair for
+        each second in which the book changed.
       security: []
       parameters:
         - $ref: '#/components/parameters/Symbol'
@@ -3557,10 +3550,10 @@ paths:
       tags: [MarketData]
       summary: Get the order book by price level
       description: >-
-        No login needed for five levels. More levels need an access token or an entitlement key in the header Authorization. Without startTime
-        and endTime, the response has the current book. Otherwise it has past books with up to marketdata.past-levels levels. There is one for each second in
-        which the book changed, as it was at the end of that second. The fields bids and asks are those of the newest one.
-        For the rate limit, each 300 of limit times depth count as one more request.
+        No login needed for five levels. Greater depth requires an access token or entitlement key in the Authorization header. Returns the
+        current book by default. With startTime or endTime, returns historical books with up to marketdata.past-levels levels, as of the end
+        of each second in which the book changed. The bids and asks fields then contain the latest of these books. Every 300 levels (limit
+        times depth) count as an additional request for rate limiting.
       security: []
       parameters:
         - $ref: '#/components/parameters/Symbol'
@@ -3576,11 +3569,11 @@ paths:
     get:
       operationId: orderBookL3
       tags: [MarketData]
-      summary: Get the order book with its single orders
+      summary: Get the order-by-order book
       description: >-
-        No login needed for five levels. More levels need an access token or an entitlement key in the header Authorization. Each side starts
-        with the best price, and each price with its oldest order. Past books are not available: a request with startTime or endTime gets
-        status 410.
+        No login needed for five levels. More levels need an access token or an entitlement key in the Authorization header. Each side
+        starts with the best price, and each price with its oldest order. Past books are not available: a request with startTime or endTime
+        gets status 410.
       security: []
       parameters:
         - $ref: '#/components/parameters/Symbol'
@@ -3600,7 +3593,7 @@ paths:
       operationId: candles
       tags: [MarketData]
       summary: List candles
-      description: No login needed. The response has the newest candles of the requested period. A candle without a trade is left out.
+      description: No login needed. Returns the latest candles of the requested period. A candle without a trade is left out.
       security: []
       parameters:
         - $ref: '#/components/parameters/Symbol'
@@ -3625,8 +3618,8 @@ paths:
       tags: [MarketData]
       summary: Get the volume at each price
       description: >-
-        No login needed. The response covers the present trading day, with up to 2,048 prices. It follows splits, and trades that are cancelled or
-        corrected. To keep it current, add the trades of the stream whose id is above lastTradeId.
+        No login needed. The response covers the current trading day, with up to 2,048 prices. It follows splits, and trades that are
+        cancelled or corrected. To keep it current, add the trades of the stream whose ID is above lastTradeId.
       security: []
       parameters:
         - $ref: '#/components/parameters/Symbol'
@@ -3644,12 +3637,12 @@ paths:
       tags: [MarketData]
       summary: List trades
       description: >-
-        No login needed. Without after, the response has the newest trades of the requested period. To read all trades in pages, set after to
-        0, and then to next.
+        No login needed. Without after, the response contains the latest trades of the requested period. To read all trades in pages, set
+        after to 0, and then to next.
       security: []
       parameters:
         - $ref: '#/components/parameters/Symbol'
-        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only trades with a higher id}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only trades with a higher ID}
         - $ref: '#/components/parameters/StartTime'
         - $ref: '#/components/parameters/EndTime'
         - name: limit
@@ -3668,7 +3661,7 @@ paths:
     get:
       operationId: analysisInstruments
       tags: [Analysis]
-      summary: List the instruments of the analysis
+      summary: List the signal service's instruments
       description: No login needed. The instruments are sorted by symbol.
       security: []
       parameters:
@@ -3707,14 +3700,14 @@ paths:
     get:
       operationId: analysisState
       tags: [Analysis]
-      summary: Get the analysis of an instrument
-      description: No login needed. The response has the prices of the session, averages, the newest trades and the newest signal of each engine.
+      summary: Get an instrument's state
+      description: No login needed. Returns the prices of the session, averages, the latest trades and the latest signal of each engine.
       security: []
       parameters:
         - $ref: '#/components/parameters/SymbolInPath'
       responses:
         '200':
-          description: The state of the instrument. Unknown values are missing
+          description: The state of the instrument. Unknown values are omitted
           content:
             application/json:
               schema: {$ref: '#/components/schemas/State'}
@@ -3724,20 +3717,20 @@ paths:
     get:
       operationId: analysisCandles
       tags: [Analysis]
-      summary: List the newest candles of an instrument
-      description: No login needed. The candles come from the analysis, and older ones from the history.
+      summary: List an instrument's latest candles
+      description: No login needed. Recent candles come from the signal pipeline, and older candles from the history service.
       security: []
       parameters:
-        - {name: symbol, in: query, required: true, schema: {$ref: '#/components/schemas/InstrumentSymbol'}, description: Symbol of the instrument}
+        - {name: symbol, in: query, required: true, schema: {$ref: '#/components/schemas/InstrumentSymbol'}, description: Instrument symbol}
         - name: period
           in: query
           description: >-
-            Size of a candle, 1m by default. Any number of minutes, hours, days, weeks or months works, such as 15m, 4h or 3mo.
-            Seconds (10s), ticks (500t), volume (2.5v) and value (1000000val) need the setting state.bars.
+            Size of a candle, 1m by default. Any number of minutes, hours, days, weeks or months works, such as 15m, 4h or 3mo. Seconds
+            (10s), ticks (500t), volume (2.5v) and value (1000000val) need the state.bars setting.
           schema: {type: string, minLength: 2, maxLength: 40}
         - name: indicators
           in: query
-          description: Up to 8 indicators with commas between them, such as rsi:14,macd,bollinger:20:2
+          description: Up to 8 comma-separated indicators, such as rsi:14,macd,bollinger:20:2
           schema: {type: string, minLength: 3, maxLength: 400}
         - name: resolution
           in: query
@@ -3749,7 +3742,7 @@ paths:
           schema: {$ref: '#/components/schemas/Timestamp', minimum: 0, maximum: 9000000000000000}
         - name: simulated
           in: query
-          description: In a simulated market, adds invented candles of the time before its first start
+          description: In a simulated market, adds synthetic candles for the time before the market first started
           schema: {type: boolean, default: false}
         - name: limit
           in: query
@@ -3788,8 +3781,10 @@ paths:
     post:
       operationId: checkConditions
       tags: [Analysis]
-      summary: Check whether prices were reached or signals were given, or run a scan
-      description: No login needed. It searches the kept trades, candles and signals, and stores nothing. A gateway outside the cluster checks its alerts with it, and so does a page without a user.
+      summary: Evaluate price, signal and scan conditions
+      description: >-
+        No login needed. Searches retained trades, candles and signals, and stores nothing. Gateways outside the cluster and the logged-out
+        web UI use this to evaluate alerts.
       security: []
       requestBody:
         required: true
@@ -3808,11 +3803,11 @@ paths:
     get:
       operationId: chatRooms
       tags: [Chat]
-      summary: List your rooms of the chat
-      description: After this call, other users can add you to their rooms.
+      summary: List your chat rooms
+      description: After this request, other users can add you to their rooms.
       security: [{session: []}]
       parameters:
-        - {name: version, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Wait up to 10 s while the list has this version}
+        - {name: version, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Long-poll for up to 10 s until the list differs from this version}
       responses:
         '200':
           description: The rooms
@@ -3843,8 +3838,8 @@ paths:
     get:
       operationId: chatMessages
       tags: [Chat]
-      summary: List the messages of a room
-      description: For members. A room keeps its newest 200 messages.
+      summary: List a room's messages
+      description: For members. A room keeps its latest 200 messages.
       security: [{session: []}]
       parameters:
         - $ref: '#/components/parameters/ChatRoom'
@@ -3860,7 +3855,7 @@ paths:
       operationId: sendChatMessage
       tags: [Chat]
       summary: Send a message
-      description: For members. A message that is sent again with its id is stored once.
+      description: Members only. Retries with the same ID are deduplicated.
       security: [{session: []}]
       parameters:
         - $ref: '#/components/parameters/ChatRoom'
@@ -3889,7 +3884,7 @@ paths:
         - $ref: '#/components/parameters/ChatMember'
       responses:
         '200':
-          description: The room after the change
+          description: The updated room
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ChatRoom'}
@@ -3905,7 +3900,7 @@ paths:
         - $ref: '#/components/parameters/ChatMember'
       responses:
         '200':
-          description: The room after the change
+          description: The updated room
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ChatRoom'}
@@ -3915,7 +3910,7 @@ paths:
     get:
       operationId: listNews
       tags: [Analysis]
-      summary: List the newest news
+      summary: List the latest news
       description: No login needed.
       security: []
       parameters:
@@ -3939,7 +3934,7 @@ paths:
       operationId: sendNews
       tags: [Analysis]
       summary: Send a news item
-      description: For vendors. An item that is sent again is stored once.
+      description: Vendors only. Retries are deduplicated.
       security: [{vendor: []}]
       requestBody:
         required: true
@@ -3960,9 +3955,9 @@ paths:
       tags: [Analysis]
       summary: List the latest signals, or page from a cursor
       description: >-
-        No login needed. A signal reports that an engine has put an instrument into another class. Without symbol, the server searches
-        the newest 4,096 signals that it has received, and then the history. With after, it returns each signal after that cursor once, oldest first.
-        A page without next is the last one for now. An expired cursor gets 410 no-longer-kept.
+        No login needed. A signal reports that an engine has put an instrument into another class. Without symbol, the server searches the
+        latest 4,096 signals that it has received, and then the history. With after, it returns each signal after that cursor once, oldest
+        first. A page without next is the last one for now. An expired cursor gets 410 no-longer-kept.
       security: []
       parameters:
         - name: after
@@ -4048,10 +4043,10 @@ paths:
     get:
       operationId: explainSignal
       tags: [Analysis]
-      summary: Compute a signal again, and get its inputs
+      summary: Recompute a signal and get its inputs
       description: >-
-        No login needed. The engine evaluates the states of the signal again, and the server compares the bytes of both results.
-        The parameters are fields of the signal. A web process runs four of these calls at a time.
+        No login needed. The engine evaluates the states of the signal again, and the server compares the bytes of both results. The
+        parameters are fields of the signal. A web process runs four of these requests at a time.
       security: []
       parameters:
         - name: symbol
@@ -4062,7 +4057,7 @@ paths:
         - name: engine
           in: query
           required: true
-          description: Id of the engine, such as range
+          description: ID of the engine, such as range
           schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$'}
         - name: sequence
           in: query
@@ -4145,8 +4140,8 @@ paths:
       x-worst-case: {harm: none, can: read the history}
       summary: Query the history with SQL
       description: >-
-        The query is one SELECT in the dialect of DuckDB. Its tables are ticks, quotes, splits, bars, signals, trades and books. Each has
-        the columns day and time, in UTC. Select few days, because a query has limits of time, memory and rows.
+        Accepts a single SELECT statement in DuckDB's dialect. The tables are ticks, quotes, splits, bars, signals, trades and books, each
+        with day and time columns in UTC. Filter by day, because queries have time, memory and row limits.
       requestBody:
         required: true
         content:
@@ -4154,7 +4149,7 @@ paths:
             schema: {$ref: '#/components/schemas/HistoryQuery'}
       responses:
         '200':
-          description: The rows. Decimals and times are text
+          description: The rows. Decimals and times are strings
           content:
             application/json:
               schema: {$ref: '#/components/schemas/HistoryRows'}
@@ -4167,7 +4162,7 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List all executions, newest first
       description: >-
-        Traders see only their own accounts. The report goes back for years. For the next page, set after to next. The last page has no
+        Traders see only their own accounts. The report goes back for years. To get the next page, pass next as after. The last page omits
         next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
@@ -4194,7 +4189,7 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List all orders, newest first
       description: >-
-        Traders see only their own accounts. The report goes back for years. For the next page, set after to next. The last page has no
+        Traders see only their own accounts. The report goes back for years. To get the next page, pass next as after. The last page omits
         next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
@@ -4219,12 +4214,12 @@ paths:
       operationId: taxReport
       tags: [Reports]
       x-roles: [trader, operator, auditor]
-      summary: List the realised gains of an account
+      summary: List an account's realised gains
       description: >-
-        Traders see only their own account, other roles must name one. A sale takes the oldest lots first (FIFO). The cost has the fee of
-        the purchase, and the proceeds are without the fee of the sale. Deposited shares have the cost that their deposit names. A short
-        sale has its gain when it is covered. Dividends and the money for fractions have rows too. All instruments of an asset share its
-        lots, and a row has the symbol of the trade that closed its lot.
+        Traders see only their own account, and other roles must specify an account. Sales close the oldest lots first (FIFO). Cost includes
+        the purchase fee, and proceeds are net of the sale fee. Deposited shares use the cost basis given in the deposit. A short sale's
+        gain is realised when it is covered. Dividends and cash in lieu are included. An asset's instruments share its lots, and each row
+        shows the closing trade's symbol.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
@@ -4246,15 +4241,15 @@ paths:
       operationId: journalReport
       tags: [Reports]
       x-roles: [trader, operator, auditor]
-      summary: Get the round trips and the equity curve of an account
+      summary: Get an account's round trips and equity curve
       description: >-
-        Traders see only their own account, other roles must name one. A round trip is a position from its first share until it is flat.
-        Profits are after fees and with dividends. Deposits and withdrawals change the equity, but never the profit.
+        Traders see only their own account, and other roles must specify an account. A round trip runs from opening a position until it is
+        flat. P&L is net of fees and includes dividends. Deposits and withdrawals affect equity but not P&L.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportStart'}
         - {$ref: '#/components/parameters/ReportEnd'}
-        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of closed round trips. The results count all}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of closed round trips to list. The results cover all round trips}
         - {$ref: '#/components/parameters/ReportFormat'}
       responses:
         '200':
@@ -4271,7 +4266,7 @@ paths:
       operationId: settlementReport
       tags: [Reports]
       x-roles: [trader, operator, auditor]
-      summary: List what each account gets and pays for the trades of a day
+      summary: Get the daily settlement report
       description: >-
         Traders see only their own accounts. The amounts are net, with fees. They are settled on the next trading day (T+1). Account 0
         belongs to the exchange and gets the fees.
@@ -4294,7 +4289,7 @@ paths:
       operationId: customerReport
       tags: [Reports]
       x-roles: [trader, operator, auditor]
-      summary: List what the customers of firms have bought and sold
+      summary: Get the customer activity report for firms
       description: Traders see only their own accounts. A row without an account has the sums of the listed accounts of its firm.
       parameters:
         - {$ref: '#/components/parameters/ReportSymbol'}
@@ -4317,10 +4312,10 @@ paths:
       operationId: bestExecutionReport
       tags: [Reports]
       x-roles: [trader, operator, auditor]
-      summary: Compare the prices of orders with the market at their arrival
+      summary: Get the best execution report
       description: >-
         Traders see only their own accounts. The touch is the best price of the other side when the order arrived. Orders without a trade or
-        without a touch are not listed. For the next page, set after to next.
+        without a touch are not listed. To get the next page, pass next as after.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
@@ -4344,7 +4339,7 @@ paths:
       operationId: complianceReport
       tags: [Reports]
       x-roles: [operator, auditor]
-      summary: List trading that an auditor should look at
+      summary: List trade surveillance findings
       description: Without a time, the report has the last 24 hours of the exchange. docs/guides/reports.md explains the checks.
       parameters:
         - name: check
@@ -4370,10 +4365,10 @@ paths:
       operationId: reconciliationReport
       tags: [Reports]
       x-roles: [operator, auditor]
-      summary: Compare the balances of the exchange with the reports
+      summary: Reconcile exchange balances with the reports
       description: >-
-        The balances are those of the exchange's newest snapshot, the sum of the ledger and the balances in the reports, all after the same
-        change. No rows mean that all are equal. The reports are complete if `missing` is 0.
+        Compares the exchange's latest snapshot, the ledger totals and the reported balances at the same sequence. An empty result means
+        that they match. The reports are complete if `missing` is 0.
       parameters:
         - {name: all, in: query, schema: {type: boolean, default: false}, description: 'Whether to list equal balances, too'}
         - {$ref: '#/components/parameters/ReportFormat'}
@@ -4392,16 +4387,16 @@ paths:
     post:
       operationId: postTicks
       tags: [Feeds]
-      summary: Send ticks and bars to the analysis
+      summary: Send ticks and bars to the signal service
       description: >-
-        For vendors. The header Bourse-Vendor has the name of the vendor, and Authorization has Bearer and its token from data.http.tokens.
-        A wrong line does not affect the others. docs/reference/protocol/http-feed.md has the fields of each kind of tick.
+        Vendors only. Send the vendor name in Bourse-Vendor, and its token from data.http.tokens as a bearer token. An invalid line does not
+        affect other lines. See docs/reference/protocol/http-feed.md for the fields.
       security: []
       requestBody:
         required: true
         content:
           application/x-ndjson:
-            schema: {type: string, description: A JSON object for each tick on a line of its own}
+            schema: {type: string, description: 'Newline-delimited JSON, with one tick per line'}
       responses:
         '200':
           description: The accepted ticks are in the replay log and its copy
@@ -4417,8 +4412,7 @@ paths:
       tags: [Management]
       summary: Get the state of the cluster
       description: >-
-        No login needed. The response has the members of the cluster, the owner and the lag of each partition, and the last failover of each
-        group.
+        No login needed. Returns the members of the cluster, the owner and the lag of each partition, and the last failover of each group.
       security: []
       responses:
         '200': {$ref: '#/components/responses/Document'}
@@ -4429,8 +4423,8 @@ paths:
     get:
       operationId: clusterInstruments
       tags: [Management]
-      summary: List the instruments of the analysis
-      description: No login needed. The response has a page of instruments, and their total number.
+      summary: List the signal service's instruments
+      description: No login needed. Returns a page of instruments, and their total number.
       security: []
       parameters:
         - $ref: '#/components/parameters/After'
@@ -4444,10 +4438,8 @@ paths:
     post:
       operationId: addClusterInstrument
       tags: [Management]
-      summary: Add an instrument to the analysis
-      description: >-
-        The header Authorization must have Bearer and the token of the setting management.token. Prices and quantities get the decimals of
-        their steps.
+      summary: Add an instrument to the signal service
+      description: Requires management.token as a bearer token. Price and quantity precision follow the tick and lot sizes.
       security: []
       requestBody:
         required: true
@@ -4467,14 +4459,14 @@ paths:
     delete:
       operationId: removeClusterInstrument
       tags: [Management]
-      summary: Remove an instrument from the analysis
-      description: The header Authorization must have Bearer and the token of the setting management.token.
+      summary: Remove an instrument from the signal service
+      description: Requires management.token as a bearer token.
       security: []
       parameters:
         - name: symbol
           in: path
           required: true
-          description: Symbol of the instrument
+          description: Instrument symbol
           schema: {type: string}
       responses:
         '204': {description: The instrument was removed}
@@ -4482,29 +4474,29 @@ paths:
 components:
   securitySchemes:
     session: {type: http, scheme: bearer, bearerFormat: JWT, description: Access token of POST /v1/session}
-    service: {type: http, scheme: bearer, description: Key of the setting payments.key or identity.key}
-    vendor: {type: http, scheme: bearer, description: Token of the setting news.tokens}
+    service: {type: http, scheme: bearer, description: Key of the payments.key setting or identity.key}
+    vendor: {type: http, scheme: bearer, description: Token of the news.tokens setting}
     key: {type: apiKey, in: header, name: Bourse-Key, description: 'Signed request, also with Bourse-Timestamp, Bourse-Nonce and Bourse-Signature'}
   parameters:
     ChatRoom: {name: room, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]{1,36}$', description: floor or the id of a room}, description: The room}
     ChatMember: {name: user, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9._~-]{1,64}$', description: the name of a user}, description: The member}
     FirmAccount: {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account of your firm. You can omit it if you have only one}
-    Firm: {name: firm, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the firm}
-    Member: {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the member}
+    Firm: {name: firm, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Firm number}
+    Member: {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Member name}
     ReportAccount: {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Number of an account or a firm. Traders can omit it}
     ReportSymbol: {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only this instrument}
     ReportStart: {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Start of the period}
     ReportEnd: {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'End of the period, exclusive'}
     ReportAfter: {name: after, in: query, schema: {type: string, pattern: '^\d{1,16}\.\d{1,18}$'}, description: 'The next of the page before: the time and number of its last row, with a point between'}
-    Timeline: {name: timeline, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 500}, description: 'The timeline of GET /v1/market when you got the sequence in after. With it, a sequence that a restore has lost is refused'}
-    After: {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: The next of the page before}
+    Timeline: {name: timeline, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 500}, description: 'The timeline from GET /v1/market at the time you received the sequence in after. If set, a sequence lost in a restore is rejected'}
+    After: {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: The next cursor from the previous page}
     ReportLimit: {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 10000, default: 100}, description: Maximum number of rows}
     ReportFormat: {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}, description: Format of the response. CSV has a header line}
     Symbol:
       name: symbol
       in: query
       required: true
-      description: Symbol of the instrument
+      description: Instrument symbol
       schema: {type: string, minLength: 1, maxLength: 16}
     Depth:
       name: depth
@@ -4524,7 +4516,7 @@ components:
     BookLimit:
       name: limit
       in: query
-      description: Maximum number of past books. The newest ones of the period are returned
+      description: Maximum number of past books. The latest ones of the period are returned
       schema: {type: integer, format: int64, minimum: 1, maximum: 600, default: 100}
     Resolution:
       name: resolution
@@ -4542,17 +4534,17 @@ components:
       name: symbol
       in: path
       required: true
-      description: Symbol of the instrument
+      description: Instrument symbol
       schema: {$ref: '#/components/schemas/InstrumentSymbol'}
   responses:
     Refused:
-      description: The error. Nothing was changed, except maybe after the code unknown-outcome
+      description: The error. Nothing was changed, unless the code is unknown-outcome, in which case the request may have been executed
       headers:
-        X-Request-Id: {schema: {type: string}, description: 'Id of the request, as in all answers'}
-        RateLimit-Limit: {schema: {type: integer, format: int64}, description: 'Calls that can be made in a burst, as in all answers of limited calls'}
-        RateLimit-Remaining: {schema: {type: integer, format: int64}, description: Calls that can still be made at once}
-        RateLimit-Reset: {schema: {type: integer, format: int64}, description: Seconds until all calls of a burst are available again}
-        Retry-After: {schema: {type: integer, format: int64}, description: Seconds after which the request can be repeated}
+        X-Request-Id: {schema: {type: string}, description: 'Request ID, included in every response'}
+        RateLimit-Limit: {schema: {type: integer, format: int64}, description: 'Maximum burst size, included for every rate-limited endpoint'}
+        RateLimit-Remaining: {schema: {type: integer, format: int64}, description: Requests left in the current burst}
+        RateLimit-Reset: {schema: {type: integer, format: int64}, description: Seconds until the full burst is available again}
+        Retry-After: {schema: {type: integer, format: int64}, description: Seconds to wait before retrying}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -4567,7 +4559,7 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/InstrumentPage'}
     Document:
-      description: A JSON object. The description of the call has its content
+      description: A JSON object, as described for the endpoint
       content:
         application/json:
           schema: {type: object}
@@ -4622,7 +4614,7 @@ components:
       x-also: number
       pattern: '^\d{1,18}$'
     Timestamp:
-      description: Microseconds since 1970 UTC. A request can also give an ISO 8601 text, such as 2026-03-02T14:30:00Z
+      description: Microseconds since 1970 UTC. A request can also give an ISO 8601 string, such as 2026-03-02T14:30:00Z
       type: integer
       format: int64
       x-also: date-time
@@ -4676,16 +4668,16 @@ components:
       type: object
       required: [enrolled, required]
       properties:
-        enrolled: {type: boolean, description: Whether you have a second factor}
-        required: {type: boolean, description: Whether your role needs one for every call}
-        recoveryCodesLeft: {type: integer, format: int64, description: Number of recovery codes that still work. Missing without a second factor}
+        enrolled: {type: boolean, description: Whether you have enabled 2FA}
+        required: {type: boolean, description: Whether your role must enable 2FA before using the API}
+        recoveryCodesLeft: {type: integer, format: int64, description: Number of unused recovery codes. Omitted if 2FA is disabled}
       examples: [{enrolled: true, required: false, recoveryCodesLeft: 9}]
     Enrolment:
       type: object
       required: [secret, uri, enrolmentToken]
       properties:
         secret: {type: string, description: 'The secret in base32. Codes have six digits, last 30 s and use HMAC-SHA-1'}
-        uri: {type: string, description: The same as an otpauth address for a QR code}
+        uri: {type: string, description: 'The secret as an otpauth URI, for a QR code'}
         enrolmentToken: {type: string, description: Send it back with the first code}
       examples: [{secret: SECRET, uri: 'otpauth://totp/Bourse:ann?secret=SECRET&issuer=Bourse', enrolmentToken: ENROLMENT-TOKEN}]
     EnrolmentConfirmation:
@@ -4693,7 +4685,7 @@ components:
       additionalProperties: false
       required: [enrolmentToken, code]
       properties:
-        enrolmentToken: {type: string, minLength: 1, maxLength: 256, description: From the answer that had the secret}
+        enrolmentToken: {type: string, minLength: 1, maxLength: 256, description: The token from the enrolment response}
         code: {type: string, minLength: 1, maxLength: 64, description: The six digits that your app shows for the new secret}
         keepKeys: {type: boolean, default: false, description: Whether your API keys stay valid}
       examples: [{enrolmentToken: ENROLMENT-TOKEN, code: '287082'}]
@@ -4701,7 +4693,7 @@ components:
       type: object
       required: [recoveryCodes]
       properties:
-        recoveryCodes: {type: array, items: {type: string}, description: 'Each works once, wherever a code is asked for. They are not shown again'}
+        recoveryCodes: {type: array, items: {type: string}, description: Single-use substitutes for a 2FA code. They are shown only once}
       examples: [{recoveryCodes: [k3vq-7mzd-a2xw-p5ne]}]
     Enrolled:
       description: The fields of Tokens and of RecoveryCodes
@@ -4725,14 +4717,14 @@ components:
         role: {type: string}
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         enabled: {type: boolean, description: Whether the user can log in and use its keys}
-        secondFactor: {type: boolean, description: Whether the user has a second factor}
+        secondFactor: {type: boolean, description: Whether the user has enabled 2FA}
         keys: {type: integer, format: int64, description: Number of API keys}
-        account: {type: integer, format: int64, description: Account number. Missing if the user has no account}
-        attached: {type: boolean, description: 'True if an operator has attached the account, and so can detach it. Otherwise missing'}
+        account: {type: integer, format: int64, description: Account number. Omitted if the user has no account}
+        attached: {type: boolean, description: 'True if an operator has attached the account, and so can detach it. Otherwise omitted'}
         sessions: {type: integer, format: int64, description: Number of sessions}
         keyList: {type: array, items: {$ref: '#/components/schemas/Key'}}
-        firm: {type: integer, format: int64, description: Number of the firm. Only for its members}
-        demo: {type: boolean, description: 'True for a demo trader, otherwise missing'}
+        firm: {type: integer, format: int64, description: Firm number. Only for its members}
+        demo: {type: boolean, description: 'True for a demo trader, otherwise omitted'}
         signInName: {type: string, description: The name that a demo trader has chosen for logging in}
       examples: [{user: ann, role: trader}]
     Users:
@@ -4741,7 +4733,7 @@ components:
       properties:
         total: {type: integer, format: int64, description: Number of all users}
         users: {type: array, items: {$ref: '#/components/schemas/User'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{total: 34, users: [{user: ann, role: trader, creationTime: 1772461800000000, enabled: true, keys: 1, account: 1}], next: '1'}]
     Attachment:
       type: object
@@ -4756,7 +4748,7 @@ components:
       required: [accounts]
       properties:
         accounts: {type: array, items: {$ref: '#/components/schemas/Account'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{accounts: [{account: 3, verification: verified, killed: false, closed: false, balances: [{asset: USD, available: '250.000', held: '0.000'}],
               sequence: 26}]}]
     RoleChange:
@@ -4784,7 +4776,7 @@ components:
     NewPassword:
       type: object
       properties:
-        password: {type: string, description: The generated password. Missing if the request had a password}
+        password: {type: string, description: The generated password. Omitted if the request had a password}
       examples: [{password: GENERATED-PASSWORD}]
     SessionsEnded:
       type: object
@@ -4797,31 +4789,31 @@ components:
       additionalProperties: false
       required: [method, path]
       properties:
-        method: {type: string, enum: [POST, PUT, DELETE], description: HTTP method of the call}
-        path: {type: string, minLength: 1, maxLength: 256, description: Path of the call}
-        body: {type: object, additionalProperties: true, description: Body of the call}
+        method: {type: string, enum: [POST, PUT, DELETE], description: HTTP method of the request}
+        path: {type: string, minLength: 1, maxLength: 256, description: Path of the request}
+        body: {type: object, additionalProperties: true, description: Body of the request}
       examples: [{method: POST, path: /v1/deposits, body: {account: 17, asset: USD, amount: '250000', reference: wire 4711}}]
     Proposal:
       type: object
       required: [id, status, proposer, creationTime, expireTime, call, method, path]
       properties:
         id: {type: string}
-        status: {type: string, enum: [open, approved, done, refused, expired], description: 'approved means that the call is under way, or that its outcome is unknown. expired means that its time is over, or that its facts have changed'}
+        status: {type: string, enum: [open, approved, done, refused, expired], description: approved means that the request is in progress or its outcome is unknown. expired means that the proposal timed out or its facts changed}
         proposer: {type: string}
-        decider: {type: string, description: The operator who has approved or refused it}
+        decider: {type: string, description: The operator who has approved or rejected it}
         creationTime: {$ref: '#/components/schemas/Timestamp'}
         expireTime: {$ref: '#/components/schemas/Timestamp'}
         call: {type: string, description: The operationId}
         method: {type: string}
         path: {type: string}
-        body: {type: object, additionalProperties: true, description: 'Body of the call, without passwords'}
-        worstCase: {type: string, description: 'What the call can do at worst, from its x-worst-case'}
+        body: {type: object, additionalProperties: true, description: 'Body of the request, without passwords'}
+        worstCase: {type: string, description: 'What the request can do at worst, from its x-worst-case'}
         facts: {type: object, additionalProperties: true, description: 'The state in which it was proposed. It is only executed in the same state'}
-        transfer: {$ref: '#/components/schemas/Transfer', description: 'The transfer that the path names, as it is now'}
-        trade: {$ref: '#/components/schemas/WholeTrade', description: 'The trade that the path names, as it is now'}
+        transfer: {$ref: '#/components/schemas/Transfer', description: Current state of the transfer in the path}
+        trade: {$ref: '#/components/schemas/WholeTrade', description: Current state of the trade in the path}
         payout: {$ref: '#/components/schemas/ActionPayout', description: 'What the exchange pays for the split or dividend of an open proposal'}
-        shortfalls: {type: array, items: {$ref: '#/components/schemas/TradeShortfall'}, description: 'What accounts lack for the bust or correction of an open proposal. Missing if they lack nothing'}
-        answer: {type: object, additionalProperties: true, description: 'Answer of the call, which only the approval returns'}
+        shortfalls: {type: array, items: {$ref: '#/components/schemas/TradeShortfall'}, description: Account shortfalls that the proposed bust or correction would cause. Omitted if there are none}
+        answer: {type: object, additionalProperties: true, description: The executed request's response. Returned only on approval}
       examples: [{id: '7', status: open, proposer: anna, creationTime: 1772461800000000, expireTime: 1772548200000000, call: deposit, method: POST, path: /v1/deposits,
           body: {account: '17', asset: USD, amount: '250000', reference: wire 4711}}]
     ActionPayout:
@@ -4843,7 +4835,7 @@ components:
       required: [proposals]
       properties:
         proposals: {type: array, items: {$ref: '#/components/schemas/Proposal'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{proposals: [{id: '7', status: open, proposer: anna, creationTime: 1772461800000000, expireTime: 1772548200000000, call: deposit, method: POST, path: /v1/deposits,
           body: {account: '17', asset: USD, amount: '250000', reference: wire 4711}}]}]
     Audit:
@@ -4851,7 +4843,7 @@ components:
       required: [entries]
       properties:
         entries: {type: array, items: {$ref: '#/components/schemas/AuditEntry'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{entries: [{number: 90, time: 1772461800000000, user: operator, role: operator, credential: 'session:KOd1TryW', address: 192.0.2.7, call: haltMarket,
               parameters: {halted: true}, status: 200, oldValue: {halted: false}, newValue: {halted: true}}], next: '90'}]
     AuditEntry:
@@ -4859,25 +4851,25 @@ components:
       required: [number, time, user, role, credential, address, call, parameters]
       properties:
         number: {type: integer, format: int64, description: Entries are numbered from 1}
-        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the call'}
+        time: {$ref: '#/components/schemas/Timestamp', description: Time of the request}
         user: {type: string, description: 'The caller. For a login or a registration, the name in the request. For a command, user@host'}
         role: {type: string, description: 'The role of the caller, or shell for a command'}
         credential: {type: string, description: 'session:, key: or redis: and an id. Empty if the caller was not logged in'}
         address: {type: string, description: IP address of the client}
-        call: {type: string, description: The operationId of the call}
-        parameters: {type: object, description: 'Parameters and body of the call, without secrets'}
-        status: {type: integer, format: int64, description: HTTP status. Missing if the result is unknown}
-        code: {type: string, description: Code of the error. Missing if the call succeeded}
-        oldValue: {type: object, description: 'What the call has changed, before the call'}
-        newValue: {type: object, description: 'What the call has changed, after the call'}
+        call: {type: string, description: The operationId of the request}
+        parameters: {type: object, description: 'Parameters and body of the request, without secrets'}
+        status: {type: integer, format: int64, description: HTTP status. Omitted if the result is unknown}
+        code: {type: string, description: Code of the error. Omitted if the request succeeded}
+        oldValue: {type: object, description: The affected state before the request}
+        newValue: {type: object, description: The affected state after the request}
     ReportedRead:
       type: object
       additionalProperties: false
       required: [call, parameters]
       properties:
-        call: {type: string, minLength: 1, maxLength: 64, description: The operationId of a call below /v1/reports or /v1/history}
+        call: {type: string, minLength: 1, maxLength: 64, description: The operationId of a request below /v1/reports or /v1/history}
         parameters: {type: object, description: Its parameters or its body}
-        status: {type: integer, format: int64, minimum: 200, maximum: 599, description: Its HTTP status. Missing if it has not run yet}
+        status: {type: integer, format: int64, minimum: 200, maximum: 599, description: Its HTTP status. Omitted if it has not run yet}
         code: {type: string, minLength: 1, maxLength: 64, description: The code of its error}
       examples: [{call: tradeHistory, parameters: {symbol: ACME}, status: 200}]
     RecordedRead:
@@ -4890,11 +4882,11 @@ components:
       type: object
       required: [intact, last, hash]
       properties:
-        intact: {type: boolean, description: Whether all checked entries are as they were written}
-        last: {type: integer, format: int64, description: Number of the last entry that is as it was written}
+        intact: {type: boolean, description: Whether all checked entries are intact}
+        last: {type: integer, format: int64, description: Number of the last intact entry}
         hash: {type: string, description: Hash of this entry}
-        next: {type: string, description: Use it as after for the next check. Missing if there are no more entries}
-        broken: {type: integer, format: int64, description: Number of the first entry that is not as it was written}
+        next: {type: string, description: Use it as after for the next check. Omitted if there are no more entries}
+        broken: {type: integer, format: int64, description: Number of the first altered entry}
         fault: {type: string, description: What is wrong}
       examples: [{intact: true, last: 399, hash: D-7QGrUmlccu1L1lXIwG3UT29FbY9s0WHIem93Nj-Lc}]
     Refresh:
@@ -4902,7 +4894,7 @@ components:
       additionalProperties: false
       required: [refreshToken]
       properties:
-        refreshToken: {type: string, maxLength: 256, description: The newest refresh token of the session}
+        refreshToken: {type: string, maxLength: 256, description: The latest refresh token of the session}
       examples: [{refreshToken: REFRESH-TOKEN}]
     Tokens:
       type: object
@@ -4910,12 +4902,12 @@ components:
       properties:
         user: {type: string}
         role: {type: string, enum: [trader, operator, auditor]}
-        accessToken: {type: string, description: 'Token for the header Authorization, after Bearer'}
-        refreshToken: {type: string, description: 'Token that gets the next tokens, once. With the header Bourse-Page, it is in a cookie instead'}
+        accessToken: {type: string, description: Bearer token for the Authorization header}
+        refreshToken: {type: string, description: 'Single-use token for refreshing the session. With the Bourse-Page header, it is set as a cookie instead'}
         tokenType: {type: string, description: Always Bearer}
         expiresInSeconds: {type: integer, format: int64, description: Lifetime of the access token in seconds}
-        mustEnrol: {type: boolean, description: 'True if the session can only enrol a second factor, otherwise missing'}
-        demo: {type: boolean, description: 'True for a demo trader, otherwise missing'}
+        mustEnrol: {type: boolean, description: 'True if the session is restricted to 2FA enrolment, otherwise omitted'}
+        demo: {type: boolean, description: 'True for a demo trader, otherwise omitted'}
         signInName: {type: string, description: The name that a demo trader has chosen for logging in}
       examples: [{user: ann, role: trader, accessToken: ACCESS-TOKEN, refreshToken: REFRESH-TOKEN, tokenType: Bearer, expiresInSeconds: 300}]
     EndedSessions:
@@ -4946,8 +4938,8 @@ components:
       examples: [{label: bot, scopes: [read, trade], addresses: [192.0.2.0/24]}]
     NewKeyLimits:
       description: >-
-        What a key may trade, so that its thief cannot empty the account. The limits apply to all protocols and never
-        change. Such a key has no other scopes than read and trade, and cannot allocate
+        Trading limits that stop a stolen key from draining the account. They apply to all protocols and cannot be changed. The key is
+        restricted to the read and trade scopes, and cannot allocate
       type: object
       additionalProperties: false
       properties:
@@ -4957,13 +4949,13 @@ components:
           minItems: 1
           maxItems: 100
           items: {type: string, minLength: 1, maxLength: 16}
-        asset: {type: string, minLength: 1, maxLength: 16, description: 'Asset of the two values, if there is more than one. The key only trades what is priced in it'}
+        asset: {type: string, minLength: 1, maxLength: 16, description: 'Currency of the two value limits, required if ambiguous. The key can only trade instruments priced in this asset'}
         maxOrderValue: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: value of an order. A sell is worth at least its shares at the market'}
         maxDayValue: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: value of the trades of a day in UTC plus the open orders'}
         collarBps: {type: integer, format: int64, minimum: 1, maximum: 10000, description: 'Distance of a buy above the last price, and of a sell below it, in basis points'}
       examples: [{symbols: [ACME], maxOrderValue: '1000.00', maxDayValue: '5000.00', collarBps: 200}]
     KeyLimits:
-      description: What a key may trade, as it was given at its creation
+      description: The trading limits set when the key was created
       type: object
       properties:
         symbols: {type: array, items: {type: string}}
@@ -4976,12 +4968,12 @@ components:
       type: object
       required: [key, label, creationTime, scopes, addresses]
       properties:
-        key: {type: string, description: 'Id of the key, for the header Bourse-Key'}
+        key: {type: string, description: 'Key ID, for the Bourse-Key header'}
         label: {type: string}
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         scopes: {type: array, items: {type: string}}
         addresses: {type: array, items: {type: string}, description: Addresses from which the key can be used. Empty for all addresses}
-        expireTime: {$ref: '#/components/schemas/Timestamp', description: 'Time from which the key is rejected. Missing if it does not expire'}
+        expireTime: {$ref: '#/components/schemas/Timestamp', description: Time from which the key is rejected. Omitted if it does not expire}
         limits: {$ref: '#/components/schemas/KeyLimits'}
     Keys:
       type: object
@@ -4993,13 +4985,13 @@ components:
       type: object
       required: [key, secret, label, creationTime, scopes, addresses]
       properties:
-        key: {type: string, description: 'Id of the key, for the header Bourse-Key'}
+        key: {type: string, description: 'Key ID, for the Bourse-Key header'}
         secret: {type: string, description: 'Secret for signatures, as base64url. It is not shown again'}
         label: {type: string}
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         scopes: {type: array, items: {type: string}}
         addresses: {type: array, items: {type: string}, description: Addresses from which the key can be used. Empty for all addresses}
-        expireTime: {$ref: '#/components/schemas/Timestamp', description: 'Time from which the key is rejected. Missing if it does not expire'}
+        expireTime: {$ref: '#/components/schemas/Timestamp', description: Time from which the key is rejected. Omitted if it does not expire}
         limits: {$ref: '#/components/schemas/KeyLimits'}
       examples: [{key: pGfVReJPfp4FOPldDDyzbA, secret: SECRET, label: bot, creationTime: 1772461800000000, scopes: [read, trade], addresses: []}]
     NewOrder:
@@ -5025,10 +5017,10 @@ components:
         stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: stop price of that exit order'}
         stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of the exit order after the stop-loss price'}
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
-        postOnly: {type: boolean, description: 'Whether the order is rejected if it would trade at once. Default: false'}
+        postOnly: {type: boolean, description: 'Whether the order is rejected if it would trade immediately. Default: false'}
         sellShort: {type: boolean, description: 'Whether a sell may sell shares that the account does not have. Default: false'}
         reduceOnly: {type: boolean, description: 'Whether the order is an exit, which shrinks with its position and ends with it. Default: false'}
-        closePosition: {type: boolean, description: 'Whether the order is for the whole position that its side closes, in place of a quantity. It implies reduceOnly. Default: false'}
+        closePosition: {type: boolean, description: 'Whether the order is for the whole position that its side closes, instead of a quantity. It implies reduceOnly. Default: false'}
         selfTradePrevention:
           description: Order to cancel if the new order would trade with another order of your account
           type: string
@@ -5039,7 +5031,7 @@ components:
           type: string
           enum: [account, firm]
           default: account
-        triggerAtOnce: {type: boolean, description: 'Whether a stop price that the last price has reached triggers the order. Default: false, which rejects it'}
+        triggerAtOnce: {type: boolean, description: 'Whether to trigger immediately if the last price has already reached the stop price. Default: false, which rejects the order'}
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
         account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
       examples: [{symbol: ACME, side: buy, orderType: limit, price: '10.05', quantity: '10', clientOrderId: rebalance 7}]
@@ -5057,7 +5049,7 @@ components:
         takeProfitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new take-profit price of a bracket'}
         stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop-loss price of a bracket'}
         stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new limit of the exit order after the stop-loss price'}
-        triggerAtOnce: {type: boolean, description: 'Whether a stop price that the last price has reached triggers the order. Default: false, which rejects it'}
+        triggerAtOnce: {type: boolean, description: 'Whether to trigger immediately if the last price has already reached the stop price. Default: false, which rejects the order'}
       examples: [{price: '10.10', quantity: '12'}]
     OrderAnswer:
       type: object
@@ -5070,15 +5062,15 @@ components:
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total quantity, in units of the base asset'}
         filledQuantity: {$ref: '#/components/schemas/DecimalText'}
         remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity}
-        averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded average price of the filled quantity. Missing if nothing is filled}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the filled quantity in the quote asset, without fee'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded average price of the filled quantity. Omitted if nothing is filled}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the filled quantity in the quote asset, excluding fees'}
         fee: {$ref: '#/components/schemas/DecimalText', description: Fee so far in the quote asset}
         baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
-        status: {type: string, enum: [new, filled, cancelled], description: 'A new order is open, maybe partly filled'}
+        status: {type: string, enum: [new, filled, cancelled], description: 'A new order is open, and may be partially filled'}
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
-        liquidation: {type: boolean, description: True if the exchange has placed the order to liquidate a position. Otherwise missing}
-        repeated: {type: boolean, description: True if the order was placed before. Otherwise missing}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
+        liquidation: {type: boolean, description: True if the exchange has placed the order to liquidate a position. Otherwise omitted}
+        repeated: {type: boolean, description: True if the order was placed before. Otherwise omitted}
       examples: [{id: '16777216', clientOrderId: rebalance 7, symbol: ACME, creationTime: 1772461800000000, quantity: '10', filledQuantity: '0', remainingQuantity: '10',
           status: new, sequence: 23, value: '0.00', fee: '0.00'}]
     OrderPreview:
@@ -5089,12 +5081,12 @@ components:
         accepted: {type: boolean, description: Whether the exchange would accept the order now}
         problem: {$ref: '#/components/schemas/Problem'}
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total quantity, also for an amount'}
-        filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity that would trade at once'}
+        filledQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that would trade immediately}
         remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity that would stay open'}
         cancelledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity that would be cancelled'}
         fills: {type: array, items: {$ref: '#/components/schemas/PreviewFill'}, description: The first ten price levels}
-        averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Missing if nothing would trade'}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the trades, without fee'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: Omitted if nothing would trade}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the trades, excluding fees'}
         fee: {$ref: '#/components/schemas/DecimalText', description: 'Fee of the trades'}
         baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         total: {$ref: '#/components/schemas/DecimalText', description: 'Value plus fee for a buy, and minus fee for a sell'}
@@ -5140,7 +5132,7 @@ components:
         takeProfitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new take-profit price of a bracket'}
         stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop-loss price of a bracket'}
         stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new limit of the exit order after the stop-loss price'}
-        triggerAtOnce: {type: boolean, description: 'Whether a stop price that the last price has reached triggers the order. Default: false, which rejects it'}
+        triggerAtOnce: {type: boolean, description: 'Whether to trigger immediately if the last price has already reached the stop price. Default: false, which rejects the order'}
         account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
     BatchCancellation:
       type: object
@@ -5159,8 +5151,8 @@ components:
       type: object
       required: [status]
       properties:
-        status: {type: integer, format: int64, description: HTTP status of the single call}
-        order: {type: object, description: Response of the single call. Missing if the command was rejected}
+        status: {type: integer, format: int64, description: HTTP status of the single request}
+        order: {type: object, description: Response of the single request. Omitted if the command was rejected}
         problem: {$ref: '#/components/schemas/Problem'}
     CancelAfter:
       type: object
@@ -5174,7 +5166,7 @@ components:
       required: [time]
       properties:
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the exchange'}
-        cancelTime: {$ref: '#/components/schemas/Timestamp', description: Time of the cancellation. Missing if the switch is off}
+        cancelTime: {$ref: '#/components/schemas/Timestamp', description: Time of the cancellation. Omitted if the switch is off}
       examples: [{time: 1772461800000000, cancelTime: 1772461830000000}]
     CancelAnswer:
       type: object
@@ -5185,14 +5177,14 @@ components:
         status: {type: string, enum: [new, filled, cancelled]}
         filledQuantity: {$ref: '#/components/schemas/DecimalText'}
         cancelledQuantity: {$ref: '#/components/schemas/DecimalText'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{id: '16777216', status: cancelled, filledQuantity: '0.0', cancelledQuantity: '5.0', sequence: 19}]
     Cancelled:
       type: object
       required: [cancelledOrders, sequence]
       properties:
         cancelledOrders: {type: integer, format: int64}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{cancelledOrders: 1, sequence: 48}]
     Order:
       type: object
@@ -5205,41 +5197,41 @@ components:
         orderType: {type: string, enum: [limit, market, stop, stop-limit, oco]}
         timeInForce: {type: string, enum: [gtc, day, gtd, ioc, fok, fok-budget, opg, cls, gfa]}
         postOnly: {type: boolean}
-        liquidation: {type: boolean, description: True if the exchange has placed the order to liquidate a position. Otherwise missing}
+        liquidation: {type: boolean, description: True if the exchange has placed the order to liquidate a position. Otherwise omitted}
         sellShort: {type: boolean, description: Only for a short sale}
-        price: {$ref: '#/components/schemas/DecimalText', description: Limit price. Missing if the order has none}
+        price: {$ref: '#/components/schemas/DecimalText', description: Limit price. Omitted if the order has none}
         stopPrice: {$ref: '#/components/schemas/DecimalText'}
-        amount: {$ref: '#/components/schemas/DecimalText', description: 'Money to buy or sell for, in place of a quantity'}
+        amount: {$ref: '#/components/schemas/DecimalText', description: 'Money to buy or sell for, instead of a quantity'}
         stopLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of an oco order after its stop price'}
         trailingDistance: {$ref: '#/components/schemas/DecimalText', description: 'Distance at which a stop follows the best price'}
         takeProfitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order of a bracket'}
         stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price of the exit order of a bracket'}
         stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order after the stop-loss price'}
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
-        parentId: {type: string, description: Id of the bracket order whose position this order closes}
+        parentId: {type: string, description: ID of the bracket order whose position this order closes}
         activationPrice: {$ref: '#/components/schemas/DecimalText', description: 'The stop order is suspended until a trade reaches this price. Then it triggers, or begins to trail'}
-        ifTouched: {type: boolean, description: 'True if a rising price activates a sell, and a falling one a buy. Otherwise missing'}
-        fixedLimit: {type: boolean, description: True if the limit of a trailing stop does not move. Otherwise missing}
-        triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
-        suspended: {type: boolean, description: 'True while an exit is out of the book, because another order would close its position, or while an order waits for its activationPrice. Otherwise missing'}
-        cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
-        displayQuantity: {$ref: '#/components/schemas/DecimalText', description: Part that the order book shows. Missing if it shows all}
-        minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
+        ifTouched: {type: boolean, description: 'True if a rising price activates a sell, and a falling one a buy. Otherwise omitted'}
+        fixedLimit: {type: boolean, description: True if the limit of a trailing stop does not move. Otherwise omitted}
+        triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise omitted}
+        suspended: {type: boolean, description: 'True while an exit is out of the book, because another order would close its position, or while an order waits for its activationPrice. Otherwise omitted'}
+        cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise omitted}
+        displayQuantity: {$ref: '#/components/schemas/DecimalText', description: Part that the order book shows. Omitted if it shows all}
+        minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade immediately}
         expireTime: {$ref: '#/components/schemas/Timestamp', description: 'End of a gtd order or deadline of an ioc order'}
         funds: {$ref: '#/components/schemas/DecimalText', description: 'Highest cost of a market buy, or the budget'}
-        selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Missing for the default cancel-resting}
-        selfTradeScope: {type: string, enum: [firm], description: Missing for the default account}
-        triggerAtOnce: {type: boolean, description: True if the stop order was allowed to trigger on arrival. Otherwise missing}
-        reduceOnly: {type: boolean, description: True if the order follows its position. Otherwise missing}
-        closePosition: {type: boolean, description: True if the order has taken its quantity from the position. Otherwise missing}
+        selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Omitted for the default cancel-resting}
+        selfTradeScope: {type: string, enum: [firm], description: Omitted for the default account}
+        triggerAtOnce: {type: boolean, description: True if the stop order was allowed to trigger on arrival. Otherwise omitted}
+        reduceOnly: {type: boolean, description: True if the order follows its position. Otherwise omitted}
+        closePosition: {type: boolean, description: True if the order has taken its quantity from the position. Otherwise omitted}
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total quantity, in units of the base asset'}
         filledQuantity: {$ref: '#/components/schemas/DecimalText'}
         remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity}
-        averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded average price of the filled quantity. Missing if nothing is filled}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the filled quantity in the quote asset, without fee'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded average price of the filled quantity. Omitted if nothing is filled}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the filled quantity in the quote asset, excluding fees'}
         fee: {$ref: '#/components/schemas/DecimalText', description: Fee so far in the quote asset}
         baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
-        status: {type: string, enum: [new, filled, cancelled], description: 'A new order is open, maybe partly filled'}
+        status: {type: string, enum: [new, filled, cancelled], description: 'A new order is open, and may be partially filled'}
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
@@ -5252,7 +5244,7 @@ components:
       required: [orders, sequence]
       properties:
         orders: {type: array, items: {$ref: '#/components/schemas/Order'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{orders: [{id: '16777216', symbol: ACME, side: buy, orderType: limit, timeInForce: gtc, postOnly: false, quantity: '1.0', filledQuantity: '0.0',
               remainingQuantity: '0.0', status: cancelled, creationTime: 1700000000000000, updateTime: 1700000000000000, price: '0.05', value: '0.000',
@@ -5261,24 +5253,24 @@ components:
       type: object
       required: [id, orderId, symbol, side, time, sequence, match, orderType, price, quantity, remainingQuantity, value, fee, liquidity]
       properties:
-        id: {type: string, description: 'The sequence as text, plus an offset after a restore. It is never given twice'}
+        id: {type: string, description: 'The sequence as a string, plus an offset after a restore. Never reused'}
         orderId: {type: string}
         clientOrderId: {type: string}
-        liquidation: {type: boolean, description: True if the exchange has placed the order to liquidate a position. Otherwise missing}
+        liquidation: {type: boolean, description: True if the exchange has placed the order to liquidate a position. Otherwise omitted}
         sellShort: {type: boolean, description: Only for a short sale}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
         time: {$ref: '#/components/schemas/Timestamp'}
         sequence: {type: integer, format: int64, description: Sequence of the execution}
-        match: {type: string, description: Number of the match. The executions of both orders have it}
+        match: {type: string, description: 'Match number, shared by both sides'' executions'}
         orderType: {type: string, enum: [limit, market, stop, stop-limit, oco]}
         price: {$ref: '#/components/schemas/DecimalText'}
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'Traded quantity, in units of the base asset'}
         remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity of the order after the execution}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, excluding fees'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
         baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
-        liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was in the book before}
+        liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was resting in the book}
         amendment: {$ref: '#/components/schemas/Amendment', description: 'Only if an operator has changed price, quantity, value and fee'}
         account: {type: integer, format: int64, description: Account number. Only for accounts of firms}
     AccountEvents:
@@ -5286,7 +5278,7 @@ components:
       required: [events, forgotten, sequence]
       properties:
         events: {type: array, items: {$ref: '#/components/schemas/AccountEvent'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
         forgotten: {type: integer, format: int64, description: Events up to this sequence are no longer stored}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{events: [{sequence: 18, time: 1700000011000000, orderId: '33554433', symbol: ACME, side: buy, event: accepted, orderType: limit, timeInForce: gtc,
@@ -5297,15 +5289,15 @@ components:
       required: [event, sequence, time]
       properties:
         balances: {type: array, items: {$ref: '#/components/schemas/Balance'}, description: 'The balances that the event has changed, as they are afterwards. Only on request'}
-        cause: {type: string, enum: [order, transfer, allocation, split, fraction, dividend, trade-cancelled, trade-corrected], description: Why the balances of the event balance have changed}
+        cause: {type: string, enum: [order, transfer, allocation, split, fraction, dividend, trade-cancelled, trade-corrected], description: The cause of a balance event}
         event: {type: string, enum: [accepted, executed, replaced, triggered, cancelled, trade-cancelled, trade-corrected, balance, margin], description: 'The last two have no order, and are sent only with balances. The others have orderId, symbol and side'}
-        reduceOnly: {type: boolean, description: True if the order follows its position. Otherwise missing}
-        closePosition: {type: boolean, description: True if the order has taken its quantity from the position. Otherwise missing}
-        margin: {$ref: '#/components/schemas/Margin', description: 'For the event margin, the figures afterwards'}
+        reduceOnly: {type: boolean, description: True if the order follows its position. Otherwise omitted}
+        closePosition: {type: boolean, description: True if the order has taken its quantity from the position. Otherwise omitted}
+        margin: {$ref: '#/components/schemas/Margin', description: 'The updated figures, in a margin event'}
         sequence: {type: integer, format: int64, description: Sequence of the event}
         time: {$ref: '#/components/schemas/Timestamp'}
         orderId: {type: string}
-        clientOrderId: {type: string, description: Missing if the order has none}
+        clientOrderId: {type: string, description: Omitted if the order has none}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
         account: {type: integer, format: int64, description: 'Account number. Only for accounts of firms, and for the event margin'}
@@ -5315,43 +5307,43 @@ components:
         orderType: {type: string, enum: [limit, market, stop, stop-limit, oco]}
         timeInForce: {type: string, enum: [gtc, day, gtd, ioc, fok, fok-budget, opg, cls, gfa]}
         postOnly: {type: boolean}
-        liquidation: {type: boolean, description: True if the exchange has placed the order to liquidate a position. Otherwise missing}
+        liquidation: {type: boolean, description: True if the exchange has placed the order to liquidate a position. Otherwise omitted}
         sellShort: {type: boolean, description: Only for a short sale}
         stopPrice: {$ref: '#/components/schemas/DecimalText'}
-        displayQuantity: {$ref: '#/components/schemas/DecimalText', description: Part that the order book shows. Missing if it shows all}
-        amount: {$ref: '#/components/schemas/DecimalText', description: 'Money to buy or sell for, in place of a quantity'}
+        displayQuantity: {$ref: '#/components/schemas/DecimalText', description: Part that the order book shows. Omitted if it shows all}
+        amount: {$ref: '#/components/schemas/DecimalText', description: 'Money to buy or sell for, instead of a quantity'}
         stopLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of an oco order after its stop price'}
         trailingDistance: {$ref: '#/components/schemas/DecimalText', description: 'Distance at which a stop follows the best price'}
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
         takeProfitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order of a bracket'}
         stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price of the exit order of a bracket'}
         stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order after the stop-loss price'}
-        parentId: {type: string, description: Id of the bracket order whose position this order closes}
+        parentId: {type: string, description: ID of the bracket order whose position this order closes}
         activationPrice: {$ref: '#/components/schemas/DecimalText', description: 'The stop order is suspended until a trade reaches this price. Then it triggers, or begins to trail'}
-        ifTouched: {type: boolean, description: 'True if a rising price activates a sell, and a falling one a buy. Otherwise missing'}
-        fixedLimit: {type: boolean, description: True if the limit of a trailing stop does not move. Otherwise missing}
-        triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
+        ifTouched: {type: boolean, description: 'True if a rising price activates a sell, and a falling one a buy. Otherwise omitted'}
+        fixedLimit: {type: boolean, description: True if the limit of a trailing stop does not move. Otherwise omitted}
+        triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise omitted}
         suspended: {type: boolean, description: True if the order is suspended after this event}
-        cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
-        minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
+        cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise omitted}
+        minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade immediately}
         funds: {$ref: '#/components/schemas/DecimalText', description: 'Highest cost of a market buy, or the budget'}
         expireTime: {$ref: '#/components/schemas/Timestamp', description: 'End of a gtd order or deadline of an ioc order'}
-        selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Missing for the default cancel-resting}
-        selfTradeScope: {type: string, enum: [firm], description: Missing for the default account}
-        triggerAtOnce: {type: boolean, description: True if the stop order was allowed to trigger on arrival. Otherwise missing}
-        match: {type: string, description: Number of the match. The executions of both orders have it}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
+        selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Omitted for the default cancel-resting}
+        selfTradeScope: {type: string, enum: [firm], description: Omitted for the default account}
+        triggerAtOnce: {type: boolean, description: True if the stop order was allowed to trigger on arrival. Otherwise omitted}
+        match: {type: string, description: 'Match number, shared by both sides'' executions'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, excluding fees'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
         baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
-        liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was in the book before}
+        liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was resting in the book}
         reason: {type: string, description: 'Why the quantity was cancelled, such as requested or expired. For an amended trade, what the operator gave'}
-        executionId: {type: string, description: Id of the execution that was cancelled or corrected}
+        executionId: {type: string, description: ID of the execution that was cancelled or corrected}
         tradeTime: {$ref: '#/components/schemas/Timestamp', description: Time of that execution}
         revision: {type: integer, format: int64, description: Number of amendments of the trade so far}
         before: {$ref: '#/components/schemas/TradeTerms', description: The terms that the amendment has replaced}
         keptPriority: {type: boolean, description: Whether a replaced order kept its place in the queue}
-        automatic: {type: boolean, description: True if the exchange itself replaced the order. Otherwise missing}
-        corporateAction: {type: string, description: Id of the split or dividend that has replaced the order. The event then has all its terms}
+        automatic: {type: boolean, description: True if the exchange itself replaced the order. Otherwise omitted}
+        corporateAction: {type: string, description: ID of the split or dividend that has replaced the order. The event then has all its terms}
         filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'After a corporate action, the filled quantity in new shares'}
     TradeTerms:
       type: object
@@ -5359,7 +5351,7 @@ components:
       properties:
         price: {$ref: '#/components/schemas/DecimalText'}
         quantity: {$ref: '#/components/schemas/DecimalText', description: In units of the base asset}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, excluding fees'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
         baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
     Amendment:
@@ -5382,7 +5374,7 @@ components:
         liquidity: {type: string, enum: [maker, taker, auction]}
         price: {$ref: '#/components/schemas/DecimalText'}
         quantity: {$ref: '#/components/schemas/DecimalText', description: In units of the base asset}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, excluding fees'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
         baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         amendment: {$ref: '#/components/schemas/Amendment'}
@@ -5390,14 +5382,14 @@ components:
       type: object
       required: [match, symbol, time, status, revision, buyer, seller]
       properties:
-        match: {type: string, description: Number of the match}
+        match: {type: string, description: Match number}
         symbol: {type: string}
         time: {$ref: '#/components/schemas/Timestamp'}
         status: {type: string, enum: [matched, corrected, cancelled]}
         revision: {type: integer, format: int64, description: Number of amendments so far}
         buyer: {$ref: '#/components/schemas/TradeSide'}
         seller: {$ref: '#/components/schemas/TradeSide'}
-        repeated: {type: boolean, description: True if an earlier request has made this change. Otherwise missing}
+        repeated: {type: boolean, description: True if an earlier request has made this change. Otherwise omitted}
       examples: [{match: '3', symbol: ACME, time: 1700000000000000, status: matched, revision: 0,
           buyer: {executionId: '44', account: 17, orderId: '134217729', liquidity: taker, price: '10.00', quantity: '100', value: '1000.00', fee: '2.00'},
           seller: {executionId: '45', account: 18, orderId: '117440512', liquidity: maker, price: '10.00', quantity: '100', value: '1000.00', fee: '1.00'}}]
@@ -5406,18 +5398,18 @@ components:
       additionalProperties: false
       required: [reason]
       properties:
-        reason: {type: string, minLength: 1, maxLength: 80, description: 'Why, in ASCII. Both sides see it'}
+        reason: {type: string, minLength: 1, maxLength: 80, description: 'The reason in ASCII, visible to both sides'}
         revision: {type: integer, format: int64, minimum: 0, maximum: 2147483647, default: 0, description: The revision that the trade has now}
       examples: [{reason: clearly erroneous}]
     TradeCorrection:
-      description: It needs a price or a quantity. What is missing stays
+      description: Requires a price or a quantity. Omitted fields are unchanged
       type: object
       additionalProperties: false
       required: [reason]
       properties:
         price: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: the new price'}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: the new quantity, at most the matched one'}
-        reason: {type: string, minLength: 1, maxLength: 80, description: 'Why, in ASCII. Both sides see it'}
+        reason: {type: string, minLength: 1, maxLength: 80, description: 'The reason in ASCII, visible to both sides'}
         revision: {type: integer, format: int64, minimum: 0, maximum: 2147483647, default: 0, description: The revision that the trade has now}
       examples: [{price: '9.99', reason: a digit was missing}]
     Executions:
@@ -5425,7 +5417,7 @@ components:
       required: [executions, forgotten, sequence]
       properties:
         executions: {type: array, items: {$ref: '#/components/schemas/Execution'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
         forgotten: {type: integer, format: int64, description: Executions up to this sequence are no longer stored}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{executions: [{id: '44', orderId: '134217729', symbol: ACME, side: buy, time: 1700000000000000, sequence: 44, match: '3', orderType: limit,
@@ -5452,13 +5444,13 @@ components:
       properties:
         asset: {type: string, description: The currency}
         creditLimit: {$ref: '#/components/schemas/DecimalText', description: 'The most that the account may borrow in money and shares'}
-        borrowed: {$ref: '#/components/schemas/DecimalText', description: 'What it has borrowed for positions and open orders, as the limit counts it'}
-        equity: {$ref: '#/components/schemas/DecimalText', description: 'What it has less what it owes, at the last prices'}
-        initialMargin: {$ref: '#/components/schemas/DecimalText', description: 'Equity that its positions need to be opened, at the last prices'}
-        maintenanceMargin: {$ref: '#/components/schemas/DecimalText', description: 'Equity that its positions need to stay open, at the last prices'}
+        borrowed: {$ref: '#/components/schemas/DecimalText', description: Credit used by positions and open orders}
+        equity: {$ref: '#/components/schemas/DecimalText', description: 'Assets minus liabilities, at last prices'}
+        initialMargin: {$ref: '#/components/schemas/DecimalText', description: 'Equity required to open the positions, at last prices'}
+        maintenanceMargin: {$ref: '#/components/schemas/DecimalText', description: 'Equity required to maintain the positions, at last prices'}
         buyingPower: {$ref: '#/components/schemas/DecimalText', description: 'Equity that is free for the initial margin of new orders and for withdrawals'}
         state: {type: string, enum: [normal, margin-call, liquidation, deficit], description: The result of the last review}
-        sequence: {type: integer, format: int64, description: Only in the answer to a change}
+        sequence: {type: integer, format: int64, description: Only in the response to a change}
       examples: [{asset: USD, creditLimit: '5000.00', borrowed: '2000.00', equity: '1000.00', initialMargin: '1000.00', maintenanceMargin: '600.00',
           buyingPower: '0.00', state: normal, sequence: 18}]
     Liquidation:
@@ -5474,7 +5466,7 @@ components:
       required: [accounts, assets, sequence]
       properties:
         accounts: {type: array, items: {$ref: '#/components/schemas/Borrower'}}
-        assets: {type: array, items: {$ref: '#/components/schemas/LentAsset'}, description: The assets of which the exchange has or has lent something}
+        assets: {type: array, items: {$ref: '#/components/schemas/LentAsset'}, description: Assets that the exchange holds or has lent}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{accounts: [{account: 3, margin: {asset: USD, creditLimit: '5000.00', borrowed: '2000.00', equity: '1000.00', initialMargin: '1000.00', maintenanceMargin: '600.00',
           buyingPower: '0.00', state: normal}}], assets: [{asset: ACME, own: '1000', lent: '100', lendable: '900'}], sequence: 23}]
@@ -5491,7 +5483,7 @@ components:
         asset: {type: string}
         own: {$ref: '#/components/schemas/DecimalText', description: 'The available balance of account 0, which includes what is lent'}
         lent: {$ref: '#/components/schemas/DecimalText', description: 'What all accounts have borrowed'}
-        lendable: {$ref: '#/components/schemas/DecimalText', description: 'What is left to lend or to withdraw. Below 0, the exchange lacks that much'}
+        lendable: {$ref: '#/components/schemas/DecimalText', description: Amount available to lend or withdraw. A negative value is a shortfall}
     MarginTerms:
       type: object
       additionalProperties: false
@@ -5510,7 +5502,7 @@ components:
         maintenanceBps: {type: integer, format: int64, description: Maintenance margin of a long position in basis points of its value}
         shortInitialBps: {type: integer, format: int64, description: Initial margin of a short position in basis points of its value}
         shortMaintenanceBps: {type: integer, format: int64, description: Maintenance margin of a short position in basis points of its value}
-        minimumPerShare: {$ref: '#/components/schemas/DecimalText', description: 'Least margin of a share that is owed, in the quote asset'}
+        minimumPerShare: {$ref: '#/components/schemas/DecimalText', description: 'Minimum margin per share sold short, in the quote asset'}
     MarginTermsChanged:
       type: object
       required: [symbol, before, after, sequence]
@@ -5518,7 +5510,7 @@ components:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/MarginTermsSet'}
         after: {$ref: '#/components/schemas/MarginTermsSet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, before: {initialBps: 10000, maintenanceBps: 10000, shortInitialBps: 5000, shortMaintenanceBps: 3000, minimumPerShare: '2.50'},
           after: {initialBps: 5000, maintenanceBps: 2500, shortInitialBps: 5000, shortMaintenanceBps: 3000, minimumPerShare: '2.50'}, sequence: 16}]
     InstrumentMargin:
@@ -5529,9 +5521,9 @@ components:
         maintenanceBps: {type: integer, format: int64, description: Maintenance margin of a long position in basis points of its value}
         shortInitialBps: {type: integer, format: int64, description: Initial margin of a short position in basis points of its value}
         shortMaintenanceBps: {type: integer, format: int64, description: Maintenance margin of a short position in basis points of its value}
-        minimumPerShare: {$ref: '#/components/schemas/DecimalText', description: 'Least margin of a share that is owed, in the quote asset'}
+        minimumPerShare: {$ref: '#/components/schemas/DecimalText', description: 'Minimum margin per share sold short, in the quote asset'}
         borrowable: {$ref: '#/components/schemas/DecimalText', description: 'Shares that the exchange can still lend'}
-        markPrice: {$ref: '#/components/schemas/DecimalText', description: 'The price that decides about liquidations. Missing if there is none, or no margin account'}
+        markPrice: {$ref: '#/components/schemas/DecimalText', description: The price used for liquidations. Omitted if there is no price or no margin account}
     Account:
       type: object
       required: [account, verification, killed, closed, balances, sequence]
@@ -5540,14 +5532,14 @@ components:
         verification: {type: string, enum: [none, pending, verified, rejected, suspended], description: Only verified accounts can trade and withdraw}
         killed: {type: boolean, description: Whether the kill switch is engaged}
         withdrawalsFrozen: {type: boolean, description: Whether the withdrawals of this account or firm are frozen}
-        margin: {$ref: '#/components/schemas/Margin', description: Missing for a cash account}
+        margin: {$ref: '#/components/schemas/Margin', description: Omitted for a cash account}
         legalName: {type: string, description: 'Name of the owner, which is the firm for its accounts'}
         closed: {type: boolean, description: Whether the account is closed permanently}
         balances: {type: array, items: {$ref: '#/components/schemas/Balance'}}
-        feeSchedule: {$ref: '#/components/schemas/FeeSchedule', description: 'Missing if the account pays the fees of the instruments'}
+        feeSchedule: {$ref: '#/components/schemas/FeeSchedule', description: Omitted if the account pays the fees of the instruments}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
         name: {type: string, description: Only for firms and their accounts}
-        firm: {type: integer, format: int64, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Firm number}
         block: {type: boolean, description: Whether the account allocates its trades}
         unallocated: {type: array, items: {$ref: '#/components/schemas/Unallocated'}, description: Only for block accounts}
       examples: [{account: 3, verification: verified, killed: true, closed: false, balances: [{asset: USD, available: '1000000.000', held: '0.000'}],
@@ -5564,7 +5556,7 @@ components:
       type: object
       required: [firm, name, accounts, maxAccounts, killed]
       properties:
-        firm: {type: integer, format: int64, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Firm number}
         name: {type: string}
         accounts: {type: integer, format: int64, description: Number of accounts}
         maxAccounts: {type: integer, format: int64}
@@ -5596,7 +5588,7 @@ components:
       properties:
         account: {type: integer, format: int64}
         name: {type: string}
-        firm: {type: integer, format: int64, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Firm number}
         block: {type: boolean, description: Whether the account allocates its trades}
         verification: {type: string}
         killed: {type: boolean}
@@ -5605,11 +5597,11 @@ components:
       type: object
       required: [accounts]
       properties:
-        firm: {type: integer, format: int64, description: Number of the firm}
-        name: {type: string, description: Name of the firm}
+        firm: {type: integer, format: int64, description: Firm number}
+        name: {type: string, description: Firm name}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
         accounts: {type: array, items: {$ref: '#/components/schemas/FirmAccount'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{firm: 2000000, name: North, role: admin, accounts: [{account: 2000001, name: Ada, firm: 2000000, block: false, verification: verified,
               killed: false, closed: false}]}]
     FirmResult:
@@ -5633,7 +5625,7 @@ components:
       properties:
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
         accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts}
-        allAccounts: {type: boolean, description: Ends the restriction if accounts is missing}
+        allAccounts: {type: boolean, description: Ends the restriction if accounts is omitted}
       examples: [{role: viewer}]
     NewFirmMember:
       type: object
@@ -5643,16 +5635,16 @@ components:
         user: {type: string, minLength: 1, maxLength: 32, description: Name of the new user}
         password: {type: string, maxLength: 1000, description: 'A new password has 12 to 128 characters, and is not a common one'}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
-        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Omitted for the whole firm}
       examples: [{user: broker, password: correct horse battery, role: trader}]
     FirmMember:
       type: object
       required: [user, firm, role]
       properties:
         user: {type: string}
-        firm: {type: integer, format: int64, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Firm number}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
-        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Omitted for the whole firm}
       examples: [{user: broker, firm: 2000000, role: trader}]
     FirmMembers:
       type: object
@@ -5721,7 +5713,7 @@ components:
       properties:
         allocations: {type: array, items: {$ref: '#/components/schemas/Allocation'}}
         sequence: {type: integer, format: int64}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{allocations: [{id: '42', reference: for-cleo, firm: 2000000, account: 2000003, receiver: 2000004, status: pending, symbol: ACME, side: buy,
               quantity: '10', value: '1006.67', fee: '1.01', averagePrice: '100.667'}], sequence: 42}]
     KillSwitch:
@@ -5761,7 +5753,7 @@ components:
       required: [name]
       properties:
         name: {type: string}
-        content: {type: string, description: JSON as text}
+        content: {type: string, description: JSON as a string}
         version: {type: string, description: Changes with the content}
       examples: [{name: layouts, content: '{}', version: 44136fa355b3678a}]
     PreferenceMerge:
@@ -5769,7 +5761,7 @@ components:
       additionalProperties: false
       required: [id, changes]
       properties:
-        id: {type: string, minLength: 1, maxLength: 40, description: 'A random text. If one of the last 64 merges into the document had it, nothing changes'}
+        id: {type: string, minLength: 1, maxLength: 40, description: 'Idempotency key, checked against the document''s last 64 merges'}
         changes: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/PreferenceChange'}}
       examples: [{id: k3x9q2, changes: [{operation: add, path: [symbols], content: '["ACME"]'}]}]
     PreferenceChange:
@@ -5778,15 +5770,15 @@ components:
       required: [operation, path]
       properties:
         operation: {type: string, enum: [add, replace, remove, order], description: 'add merges into an item that exists, and replace needs one. order sorts an array'}
-        path: {type: array, minItems: 1, maxItems: 16, items: {type: string, maxLength: 64}, description: 'Names of members and ids of elements, down to the item. The id of an element is its member id, or itself if it is a text'}
-        content: {type: string, minLength: 1, maxLength: 65536, description: 'JSON as text: the value, or for order the array of ids. A removal has none'}
+        path: {type: array, minItems: 1, maxItems: 16, items: {type: string, maxLength: 64}, description: 'Names of members and IDs of elements, down to the item. The ID of an element is its member id, or itself if it is a text'}
+        content: {type: string, minLength: 1, maxLength: 65536, description: 'JSON as a string: the value, or for order the array of IDs. A removal has none'}
       examples: [{operation: remove, path: [symbols, ACME]}]
     PreferenceContent:
       type: object
       additionalProperties: false
       required: [content]
       properties:
-        content: {type: string, minLength: 1, maxLength: 65536, description: JSON as text}
+        content: {type: string, minLength: 1, maxLength: 65536, description: JSON as a string}
       examples: [{content: '{"density": "compact"}'}]
     FileStored:
       type: object
@@ -5830,27 +5822,27 @@ components:
         symbol: {type: string}
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'What is left of the shares that came from this instrument. The positions of an asset add up to its balance. Negative for a short position'}
         boughtQuantity: {$ref: '#/components/schemas/DecimalText'}
-        boughtValue: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fees'}
+        boughtValue: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, excluding fees'}
         soldQuantity: {$ref: '#/components/schemas/DecimalText'}
-        soldValue: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fees'}
+        soldValue: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, excluding fees'}
         openBuyQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity of buy orders}
         openSellQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity of sell orders}
         fees: {$ref: '#/components/schemas/DecimalText', description: 'Paid fees in the quote asset, minus rebates'}
-        dividends: {$ref: '#/components/schemas/DecimalText', description: The part of realisedProfit that dividends have brought. A short position pays them}
+        dividends: {$ref: '#/components/schemas/DecimalText', description: Dividends included in realisedProfit. Short positions pay dividends}
         averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'cost divided by quantity, rounded. Missing without a quantity or a trade, or if a part has no cost in this currency'}
-        markPrice: {$ref: '#/components/schemas/DecimalText', description: 'Price of the last trade. Missing before the first'}
+        markPrice: {$ref: '#/components/schemas/DecimalText', description: Price of the last trade. Omitted before the first}
         asset: {type: string, description: The quote asset}
-        cost: {$ref: '#/components/schemas/DecimalText', description: 'What the held quantity has cost, with fees. For a short position, the negated proceeds'}
+        cost: {$ref: '#/components/schemas/DecimalText', description: 'Cost basis including fees. For a short position, the negated proceeds'}
         value: {$ref: '#/components/schemas/DecimalText', description: 'The held quantity at the price of the last trade. Before the first trade, its cost'}
         realisedProfit: {$ref: '#/components/schemas/DecimalText', description: 'Gains of sales after fees, first in, first out, and dividends. It is the sum of the tax report'}
         unrealisedProfit: {$ref: '#/components/schemas/DecimalText', description: 'value minus cost'}
-        dayProfit: {$ref: '#/components/schemas/DecimalText', description: 'What trades and prices have changed in this trading day'}
+        dayProfit: {$ref: '#/components/schemas/DecimalText', description: P&L for the current trading day}
         combined: {$ref: '#/components/schemas/CombinedPosition'}
     CombinedPosition:
       type: object
       description: >-
-        The shares from all instruments of the asset that an order in this instrument can close, at its last price. It is missing if they are
-        those of the position. It is not part of the totals.
+        The shares from all instruments of the asset that an order in this instrument can close, at its last price. It is omitted if they
+        are those of the position. It is not part of the totals.
       required: [quantity, cost, value, unrealisedProfit]
       properties:
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'The balance of the asset, cut to whole lots of this instrument'}
@@ -5863,11 +5855,11 @@ components:
       required: [asset, cost, value, realisedProfit, unrealisedProfit, dayProfit, cash, equity]
       properties:
         asset: {type: string, description: The quote asset}
-        cost: {$ref: '#/components/schemas/DecimalText', description: 'What the held quantity has cost, with fees. For a short position, the negated proceeds'}
+        cost: {$ref: '#/components/schemas/DecimalText', description: 'Cost basis including fees. For a short position, the negated proceeds'}
         value: {$ref: '#/components/schemas/DecimalText', description: 'The held quantity at the price of the last trade. Before the first trade, its cost'}
         realisedProfit: {$ref: '#/components/schemas/DecimalText', description: 'Gains of sales after fees, first in, first out, and dividends. It is the sum of the tax report'}
         unrealisedProfit: {$ref: '#/components/schemas/DecimalText', description: 'value minus cost'}
-        dayProfit: {$ref: '#/components/schemas/DecimalText', description: 'What trades and prices have changed in this trading day'}
+        dayProfit: {$ref: '#/components/schemas/DecimalText', description: P&L for the current trading day}
         cash: {$ref: '#/components/schemas/DecimalText', description: 'Balance of the asset, available and held'}
         equity: {$ref: '#/components/schemas/DecimalText', description: 'cash plus value'}
     Positions:
@@ -5888,7 +5880,7 @@ components:
       required: [account, asset, amount, reference]
       properties:
         account: {$ref: '#/components/schemas/Whole', description: 'a whole number: the account number, or 0 for what the exchange lends'}
-        asset: {type: string, minLength: 1, maxLength: 16, description: Symbol of the asset}
+        asset: {type: string, minLength: 1, maxLength: 16, description: Asset symbol}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
         reference: {$ref: '#/components/schemas/OwnId'}
         cost: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: what deposited shares have cost together, in the quote asset of their first instrument. Without it they have the cost 0'}
@@ -5898,7 +5890,7 @@ components:
       additionalProperties: false
       required: [asset, amount, reference]
       properties:
-        asset: {type: string, minLength: 1, maxLength: 16, description: Symbol of the asset}
+        asset: {type: string, minLength: 1, maxLength: 16, description: Asset symbol}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
         reference: {$ref: '#/components/schemas/OwnId'}
         destination: {$ref: '#/components/schemas/Id', description: 'an id: the destination. You can omit it if the account has only one'}
@@ -5917,7 +5909,7 @@ components:
       type: object
       required: [id, label, type, address, creationTime]
       properties:
-        id: {type: string, description: Id of the destination}
+        id: {type: string, description: Destination ID}
         label: {type: string}
         type: {type: string, enum: [iban, other]}
         address: {type: string}
@@ -5934,7 +5926,7 @@ components:
       type: object
       required: [id]
       properties:
-        id: {type: string, description: Id of the destination}
+        id: {type: string, description: Destination ID}
       examples: [{id: '4711'}]
     Freeze:
       type: object
@@ -5954,7 +5946,7 @@ components:
       properties:
         before: {$ref: '#/components/schemas/FreezeSet'}
         after: {$ref: '#/components/schemas/FreezeSet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{before: {frozen: false}, after: {frozen: true}, sequence: 19}]
     PaymentAnswer:
       type: object
@@ -5968,7 +5960,7 @@ components:
       type: object
       required: [id, status, repeated]
       properties:
-        id: {type: string, description: Id of the transfer}
+        id: {type: string, description: Transfer ID}
         status: {type: string, enum: [sent, paid, failed]}
         repeated: {type: boolean, description: Whether the payment had this status before}
       examples: [{id: '22', status: sent, repeated: false}]
@@ -5984,7 +5976,7 @@ components:
       type: object
       required: [id, decision]
       properties:
-        id: {type: string, description: Id of the check}
+        id: {type: string, description: Check ID}
         decision: {type: string, enum: [verified, rejected]}
       examples: [{id: 4-17-1700000000000, decision: verified}]
     NewDeposit:
@@ -5992,7 +5984,7 @@ components:
       additionalProperties: false
       required: [asset, amount, reference]
       properties:
-        asset: {type: string, minLength: 1, maxLength: 16, description: Symbol of the asset}
+        asset: {type: string, minLength: 1, maxLength: 16, description: Asset symbol}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
         reference: {$ref: '#/components/schemas/OwnId'}
         cost: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: what deposited shares have cost together, in the quote asset of their first instrument. Without it they have the cost 0'}
@@ -6001,20 +5993,20 @@ components:
       type: object
       required: [id, account, type, status, asset, amount, reference, creationTime, updateTime]
       properties:
-        id: {type: string, description: Id of the transfer}
+        id: {type: string, description: Transfer ID}
         account: {type: integer, format: int64, description: Account number}
         type: {type: string, enum: [deposit, withdrawal]}
-        status: {type: string, enum: [requested, approved, sent, paid, refused, cancelled, failed], description: requested waits for approval and approved for the bank. From sent on it cannot be stopped}
+        status: {type: string, enum: [requested, approved, sent, paid, refused, cancelled, failed], description: 'A requested transfer awaits approval, and an approved transfer awaits the bank. A sent transfer cannot be stopped'}
         asset: {type: string}
         amount: {$ref: '#/components/schemas/DecimalText'}
         reference: {type: string}
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the request'}
         updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
-        reason: {type: string, description: Reason for the last change. Missing if none was given}
-        corrects: {type: string, description: Id of the transfer that this one corrects. Otherwise missing}
-        cost: {$ref: '#/components/schemas/DecimalText', description: What deposited shares have cost together. Missing if the deposit names no cost}
-        destinationId: {type: string, description: Id of the destination of a withdrawal}
-        destination: {$ref: '#/components/schemas/Destination', description: 'Only in lists, and missing while the database does not answer'}
+        reason: {type: string, description: Reason for the last change. Omitted if none was given}
+        corrects: {type: string, description: ID of the transfer that this one corrects. Otherwise omitted}
+        cost: {$ref: '#/components/schemas/DecimalText', description: 'Total cost basis of deposited shares, if specified'}
+        destinationId: {type: string, description: ID of the destination of a withdrawal}
+        destination: {$ref: '#/components/schemas/Destination', description: 'Only in lists, and missing while the database is unavailable'}
         legalName: {type: string, description: 'Name of the owner, which is the firm for its accounts'}
       examples: [{id: '22', account: 1, type: withdrawal, status: approved, asset: USD, amount: '1000000.000', reference: USD-out, creationTime: 1700000000000000,
           updateTime: 1700000000000000}]
@@ -6023,7 +6015,7 @@ components:
       required: [transfers, sequence]
       properties:
         transfers: {type: array, items: {$ref: '#/components/schemas/Transfer'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{transfers: [{id: '33', account: 0, type: withdrawal, status: paid, asset: USD, amount: '3.000', reference: May, creationTime: 1700000000000000,
               updateTime: 1700000000000000}], sequence: 35}]
@@ -6064,29 +6056,29 @@ components:
         asset: {type: string}
         before: {$ref: '#/components/schemas/ApprovalLimitSet'}
         after: {$ref: '#/components/schemas/ApprovalLimitSet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{asset: USD, before: {amount: '0.00'}, after: {amount: '10000.00'}, sequence: 18}]
     Transferred:
       type: object
       required: [id, account, type, status, asset, amount, reference, creationTime, updateTime, available, held, sequence]
       properties:
-        id: {type: string, description: Id of the transfer}
+        id: {type: string, description: Transfer ID}
         account: {type: integer, format: int64, description: Account number}
         type: {type: string, enum: [deposit, withdrawal]}
-        status: {type: string, enum: [requested, approved, sent, paid, refused, cancelled, failed], description: requested waits for approval and approved for the bank. From sent on it cannot be stopped}
+        status: {type: string, enum: [requested, approved, sent, paid, refused, cancelled, failed], description: 'A requested transfer awaits approval, and an approved transfer awaits the bank. A sent transfer cannot be stopped'}
         asset: {type: string}
         amount: {$ref: '#/components/schemas/DecimalText'}
         reference: {type: string}
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the request'}
         updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
-        reason: {type: string, description: Reason for the last change. Missing if none was given}
-        corrects: {type: string, description: Id of the transfer that this one corrects. Otherwise missing}
-        cost: {$ref: '#/components/schemas/DecimalText', description: What deposited shares have cost together. Missing if the deposit names no cost}
+        reason: {type: string, description: Reason for the last change. Omitted if none was given}
+        corrects: {type: string, description: ID of the transfer that this one corrects. Otherwise omitted}
+        cost: {$ref: '#/components/schemas/DecimalText', description: 'Total cost basis of deposited shares, if specified'}
         available: {$ref: '#/components/schemas/DecimalText', description: Balance for new orders and withdrawals}
         held: {$ref: '#/components/schemas/DecimalText', description: Balance that is reserved for open orders and withdrawals}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
-        repeated: {type: boolean, description: True if the transfer was made before. Otherwise missing}
-        destinationId: {type: string, description: Id of the destination of a withdrawal}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
+        repeated: {type: boolean, description: True if the transfer was made before. Otherwise omitted}
+        destinationId: {type: string, description: ID of the destination of a withdrawal}
       examples: [{id: '10', account: 1, type: deposit, status: paid, asset: USD, amount: '1000000.000', reference: '1', creationTime: 1700000000000000,
           updateTime: 1700000000000000, available: '1000000.000', held: '0.000', sequence: 10}]
     Verification:
@@ -6097,7 +6089,7 @@ components:
         reason: {type: string, description: Why an operator has rejected the documents}
         account: {type: integer, format: int64, description: Account number}
         legalName: {type: string, description: 'Name of the owner, which is the firm for its accounts'}
-        check: {type: string, description: Id of the pending check. It changes with the name and the documents}
+        check: {type: string, description: ID of the pending check. It changes with the name and the documents}
         since: {$ref: '#/components/schemas/Timestamp', description: 'Time of the request or decision'}
         user: {type: string, description: Owner of the account}
         documents: {type: array, items: {$ref: '#/components/schemas/DocumentKept'}}
@@ -6107,9 +6099,9 @@ components:
       type: object
       required: [total, verifications]
       properties:
-        total: {type: integer, format: int64, description: Number of all accounts that wait}
+        total: {type: integer, format: int64, description: Total number of pending accounts}
         verifications: {type: array, items: {$ref: '#/components/schemas/Verification'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{total: 1, verifications: [{account: 4, verification: pending, since: 1700000000000000, user: dora, documents: [{type: passport, country: CH,
                   expires: '2030-01-31', fileName: passport.pdf, bytes: 4711, sha256: 0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a}]}]}]
     Decision:
@@ -6119,7 +6111,7 @@ components:
       properties:
         decision: {type: string, enum: [verified, rejected, suspended]}
         reason: {type: string, maxLength: 500, description: Text that is stored with the decision. The trader sees the reason of a rejection}
-        check: {type: string, minLength: 1, maxLength: 64, description: Id of the check that you have seen. The decision is refused if it is no longer the pending one}
+        check: {type: string, minLength: 1, maxLength: 64, description: ID of the check that you have seen. The decision is rejected if it is no longer the pending one}
         legalName: {type: string, minLength: 1, maxLength: 140, description: 'A new legal name, which the owner cannot change alone after the verification'}
       examples: [{decision: verified}]
     Asset:
@@ -6188,7 +6180,7 @@ components:
       required: [key]
       properties:
         key: {type: string, minLength: 1, maxLength: 64, description: 'A setting, such as participants.rate'}
-        value: {type: string, maxLength: 4096, description: The value as text. The default if it is missing}
+        value: {type: string, maxLength: 4096, description: The value as a string. The default if it is omitted}
     ConfigurationUpdate:
       type: object
       additionalProperties: false
@@ -6202,7 +6194,7 @@ components:
       required: [version, notes]
       properties:
         version: {type: integer, format: int64, description: Version after the change}
-        notes: {type: array, items: {type: string}, description: A sentence for each value that does not take effect at once}
+        notes: {type: array, items: {type: string}, description: A sentence for each value that does not take effect immediately}
       examples: [{version: 4, notes: []}]
     ScanDeployment:
       type: object
@@ -6211,7 +6203,7 @@ components:
       properties:
         id: {type: string, maxLength: 32, description: 'The engine id: lowercase letters, digits and hyphens, starting with a letter'}
         scan: {type: string, maxLength: 500}
-        replace: {type: boolean, description: Whether to replace a different engine with this id. Otherwise that is a conflict}
+        replace: {type: boolean, description: Whether to replace a different engine with this ID. Otherwise that is a conflict}
       examples: [{id: oversold, scan: rsi_14_1d < 30 and turnover > 5M}]
     DeployedScan:
       type: object
@@ -6240,9 +6232,9 @@ components:
                   required: [key]
                   properties:
                     key: {type: string, description: The changed setting}
-                    before: {type: string, description: The old value. Missing if it had the default}
-                    after: {type: string, description: The new value. Missing if it has the default again}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+                    before: {type: string, description: The old value. Omitted if it had the default}
+                    after: {type: string, description: The new value. Omitted if it has the default again}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{changes: [{version: 4, time: 1772461800000000, author: operator, values: [{key: participants.rate, before: '200', after: '500'}]}]}]
     NewKill:
       type: object
@@ -6260,7 +6252,7 @@ components:
         exchange: {type: array, items: {$ref: '#/components/schemas/ExchangeNode'}}
         servers: {type: array, items: {$ref: '#/components/schemas/Check'}}
         engines: {type: array, items: {$ref: '#/components/schemas/RunningEngine'}}
-        safe: {type: boolean, description: Whether all data of the analysis has its copies}
+        safe: {type: boolean, description: Whether all signal pipeline data is fully replicated}
         partitions: {type: array, items: {$ref: '#/components/schemas/PartitionOwner'}}
         failovers: {type: array, items: {$ref: '#/components/schemas/Failover'}}
       examples: [{time: 1772461800000000, processes: [], exchange: [{process: exchange-1, leader: true, sequence: 4711}], servers: [{name: Redis, up: true, reason: ''}],
@@ -6307,7 +6299,7 @@ components:
       properties:
         group: {type: string, enum: [data, state, classification]}
         partition: {type: integer, format: int64}
-        owner: {type: string, description: Name of the process. Empty if there is none}
+        owner: {type: string, description: Process name. Empty if there is none}
         epoch: {type: integer, format: int64}
         applied: {type: integer, format: int64, description: Last batch that the group has processed}
         lag: {type: integer, format: int64, description: Batches in the log after it}
@@ -6319,7 +6311,7 @@ components:
         from: {type: string}
         to: {type: string}
         partitions: {type: integer, format: int64}
-        time: {$ref: '#/components/schemas/Timestamp', description: Time at which the death was detected}
+        time: {$ref: '#/components/schemas/Timestamp', description: When the failure was detected}
         durationMicros: {type: integer, format: int64, description: Duration until the last partition was active again}
     SystemQueues:
       type: object
@@ -6486,7 +6478,7 @@ components:
       required: [maxOpenOrders, maxOrdersPerSecond, maxOrderLots, maxOrderUnits, maxPositionLots, maxDayLots]
       properties:
         maxOpenOrders: {$ref: '#/components/schemas/LimitText', description: Maximum number of open orders}
-        maxOrdersPerSecond: {$ref: '#/components/schemas/LimitText', description: Maximum number of new and changed orders in a second}
+        maxOrdersPerSecond: {$ref: '#/components/schemas/LimitText', description: Maximum number of new and changed orders per second}
         maxOrderLots: {$ref: '#/components/schemas/LimitText', description: Maximum quantity of an order in lots}
         maxOrderUnits: {$ref: '#/components/schemas/LimitText', description: Maximum value of an order in smallest units of the quote asset}
         maxPositionLots: {$ref: '#/components/schemas/LimitText', description: Maximum of owned lots and open buy orders in an instrument}
@@ -6513,7 +6505,7 @@ components:
         account: {type: integer, format: int64, description: Account number}
         before: {$ref: '#/components/schemas/AccountLimitsSet'}
         after: {$ref: '#/components/schemas/AccountLimitsSet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{before: {maxOpenOrders: null, maxOrdersPerSecond: null, maxOrderLots: null, maxOrderUnits: null, maxPositionLots: null, maxDayLots: null},
           after: {maxOpenOrders: null, maxOrdersPerSecond: null, maxOrderLots: null, maxOrderUnits: null, maxPositionLots: '20', maxDayLots: null},
           account: 2000001, sequence: 23}]
@@ -6529,7 +6521,7 @@ components:
         account: {type: integer, format: int64, description: Account number}
         before: {$ref: '#/components/schemas/Closed'}
         after: {$ref: '#/components/schemas/Closed'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{account: 1, before: {closed: false}, after: {closed: true}, sequence: 30}]
     Limits:
       description: Maximum values for each account. Quantities are in units of the base asset
@@ -6546,7 +6538,7 @@ components:
       required: [maxOrderQuantity, maxOrderValue, maxPosition, maxDayVolume]
       properties:
         maxOrderQuantity: {$ref: '#/components/schemas/LimitText', description: Maximum quantity of an order}
-        maxOrderValue: {$ref: '#/components/schemas/LimitText', description: 'Maximum value of an order in the quote asset, without fee'}
+        maxOrderValue: {$ref: '#/components/schemas/LimitText', description: 'Maximum value of an order in the quote asset, excluding fees'}
         maxPosition: {$ref: '#/components/schemas/LimitText', description: Maximum of owned quantity and open buy orders of an account}
         maxDayVolume: {$ref: '#/components/schemas/LimitText', description: Maximum of traded and open quantity of an account in a day}
     LimitsChanged:
@@ -6556,7 +6548,7 @@ components:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/LimitsSet'}
         after: {$ref: '#/components/schemas/LimitsSet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, before: {maxOrderQuantity: null, maxOrderValue: null, maxPosition: null, maxDayVolume: null}, after: {maxOrderQuantity: '10.0',
             maxOrderValue: '500.000', maxPosition: null, maxDayVolume: null}, sequence: 16}]
     Ticks:
@@ -6579,7 +6571,7 @@ components:
               tickSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of prices in the range'}
       examples: [{tickTable: [{from: '0', tickSize: '0.0001'}, {from: '1', tickSize: '0.01'}]}]
     TickTable:
-      description: The step of prices from each price on, up to the next one
+      description: Tick sizes by price range
       type: array
       items:
         type: object
@@ -6591,7 +6583,7 @@ components:
       type: object
       required: [tickSize]
       properties:
-        tickSize: {$ref: '#/components/schemas/DecimalText', description: 'Step of prices. With a table, the smallest one'}
+        tickSize: {$ref: '#/components/schemas/DecimalText', description: 'Price increment. With a table, the smallest one'}
         tickTable: {$ref: '#/components/schemas/TickTable', description: Only if the step depends on the price}
     TicksChanged:
       type: object
@@ -6627,7 +6619,7 @@ components:
         minOrderValue: {$ref: '#/components/schemas/LimitText', description: 'Smallest value of an order and of the peak of an iceberg order, in the quote asset'}
         maxIcebergParts: {type: integer, format: int64, description: An iceberg order displays at least its quantity divided by this number}
         maxTrailingStops: {type: integer, format: int64, description: Maximum number of trailing stops of an account}
-        maxTrades: {type: integer, format: int64, description: 'Budget of trades, triggered stops and moved stops of a command. The rest goes on in slices'}
+        maxTrades: {type: integer, format: int64, description: 'Maximum trades, triggered stops and moved stops per command. Remaining work continues in slices'}
         maxRoundOrders: {type: integer, format: int64, description: Number of the oldest orders at a price that share an incoming order with pro rata and price-size-time}
         maxOpenOrders: {$ref: '#/components/schemas/LimitText', description: 'Maximum number of open orders of an account, of which a one-cancels-other order counts as two'}
         maxStopOrders: {$ref: '#/components/schemas/LimitText', description: 'Maximum number of open stop and one-cancels-other orders of an account'}
@@ -6642,7 +6634,7 @@ components:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/BoundsSet'}
         after: {$ref: '#/components/schemas/BoundsSet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, before: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100,
             maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false, queueOrders: false},
           after: {minOrderValue: '5.000', maxIcebergParts: 20, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100,
@@ -6656,7 +6648,7 @@ components:
         feeAsset: {$ref: '#/components/schemas/FeeAsset'}
       examples: [{takerFeeBps: 100}]
     FeesSet:
-      description: A maker order was in the book before, a taker order trades on arrival. Both sides of an auction pay the maker fee
+      description: A maker order rests in the book, and a taker order trades on arrival. Both sides of an auction pay the maker fee
       type: object
       required: [makerFeeBps, takerFeeBps]
       properties:
@@ -6686,10 +6678,10 @@ components:
       required: [auctionSeconds, extensionSeconds, reopeningSeconds, randomEndSeconds, calmSeconds]
       properties:
         auctionSeconds: {type: integer, format: int64, description: 'Length of a volatility auction'}
-        extensionSeconds: {type: integer, format: int64, description: 'Time by which a far price extends an auction'}
+        extensionSeconds: {type: integer, format: int64, description: Auction extension when the price deviates too far}
         reopeningSeconds: {type: integer, format: int64, description: 'Length of the auction after a halt, 0 for none'}
         randomEndSeconds: {type: integer, format: int64, description: 'Longest random delay of the end of an auction'}
-        calmSeconds: {type: integer, format: int64, description: 'Time after a volatility auction in which the band starts no other'}
+        calmSeconds: {type: integer, format: int64, description: 'Cooldown after a volatility auction, during which the band cannot trigger another'}
     DurationsChanged:
       type: object
       required: [symbol, before, after, sequence]
@@ -6697,7 +6689,7 @@ components:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/DurationsSet'}
         after: {$ref: '#/components/schemas/DurationsSet'}
-        sequence: {type: integer, format: int64, description: 'Sequence of the last change that the call has caused'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, before: {auctionSeconds: 120, extensionSeconds: 120, reopeningSeconds: 120, randomEndSeconds: 30, calmSeconds: 600},
           after: {auctionSeconds: 120, extensionSeconds: 120, reopeningSeconds: 300, randomEndSeconds: 30, calmSeconds: 600}, sequence: 16}]
     BreakerRules:
@@ -6714,9 +6706,9 @@ components:
       type: object
       required: [level1Bps, level2Bps, level3Bps, haltSeconds, cutoffSeconds]
       properties:
-        level1Bps: {type: integer, format: int64, description: 'Fall of the index in basis points that halts the market for a while'}
-        level2Bps: {type: integer, format: int64, description: 'Fall that halts it once more'}
-        level3Bps: {type: integer, format: int64, description: 'Fall that halts it for the rest of the day'}
+        level1Bps: {type: integer, format: int64, description: Index decline in basis points that triggers the first temporary halt}
+        level2Bps: {type: integer, format: int64, description: Decline that triggers the second temporary halt}
+        level3Bps: {type: integer, format: int64, description: Decline that halts trading for the rest of the day}
         haltSeconds: {type: integer, format: int64, description: 'Length of the halts of levels 1 and 2'}
         cutoffSeconds: {type: integer, format: int64, description: 'Time before the close from which only level 3 halts'}
     BreakerRulesChanged:
@@ -6725,7 +6717,7 @@ components:
       properties:
         before: {$ref: '#/components/schemas/BreakerRulesSet'}
         after: {$ref: '#/components/schemas/BreakerRulesSet'}
-        sequence: {type: integer, format: int64, description: 'Sequence of the last change that the call has caused'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{before: {level1Bps: 700, level2Bps: 1300, level3Bps: 2000, haltSeconds: 900, cutoffSeconds: 2100},
           after: {level1Bps: 500, level2Bps: 1300, level3Bps: 2000, haltSeconds: 900, cutoffSeconds: 2100}, sequence: 16}]
     IndexWeight:
@@ -6739,7 +6731,7 @@ components:
       type: object
       required: [weight]
       properties:
-        weight: {type: integer, format: int64, description: '0 if the instrument is no member'}
+        weight: {type: integer, format: int64, description: 0 if the instrument is not in the index}
     IndexWeightChanged:
       type: object
       required: [symbol, before, after, sequence]
@@ -6747,7 +6739,7 @@ components:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/IndexWeightSet'}
         after: {$ref: '#/components/schemas/IndexWeightSet'}
-        sequence: {type: integer, format: int64, description: 'Sequence of the last change that the call has caused'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, before: {weight: 0}, after: {weight: 3}, sequence: 16}]
     IndexMember:
       type: object
@@ -6764,7 +6756,7 @@ components:
         changeBps: {type: integer, format: int64, description: 'Change of the index since the previous close in basis points. It follows the trades in steps of 10'}
         level: {type: integer, format: int64, description: 'Highest level that has halted the market today, or 0'}
         halting: {type: boolean, description: Whether the circuit breaker holds the market halted}
-        resumeTime: {$ref: '#/components/schemas/Timestamp', description: 'End of a halt of level 1 or 2. One of level 3 ends with the day'}
+        resumeTime: {$ref: '#/components/schemas/Timestamp', description: End of a level 1 or 2 halt. A level 3 halt lasts for the rest of the day}
         sequence: {type: integer, format: int64, description: 'Sequence of the last change that the response includes'}
       examples: [{rules: {level1Bps: 700, level2Bps: 1300, level3Bps: 2000, haltSeconds: 900, cutoffSeconds: 2100}, members: [{symbol: ACME, weight: 3}],
           changeBps: -712, level: 1, halting: true, resumeTime: 1767796800000000, sequence: 42}]
@@ -6787,14 +6779,14 @@ components:
         takerFeeBps: {type: number, format: double, description: Basis points of the value}
         source: {type: string, enum: [own, firm], description: Whether this is the schedule of the account or that of its firm}
         minimumFee: {$ref: '#/components/schemas/DecimalText', description: 'Smallest fee of an order that trades'}
-        feePerShare: {$ref: '#/components/schemas/DecimalText', description: 'Further fee for each share, in minimumAsset'}
+        feePerShare: {$ref: '#/components/schemas/DecimalText', description: 'Additional fee for each share, in minimumAsset'}
         minimumAsset: {type: string, description: Asset of the minimum. It applies to the instruments with this quote asset}
     AccountFees:
       type: object
       required: [account, sequence]
       properties:
         account: {type: integer, format: int64}
-        feeSchedule: {$ref: '#/components/schemas/FeeSchedule', description: 'Missing if the account pays the fees of the instruments'}
+        feeSchedule: {$ref: '#/components/schemas/FeeSchedule', description: Omitted if the account pays the fees of the instruments}
         sequence: {type: integer, format: int64, description: 'Sequence of the last change that the response includes'}
       examples: [{account: 1, feeSchedule: {makerFeeBps: -0.25, takerFeeBps: 1.75, source: own, minimumFee: '1.00', minimumAsset: USD}, sequence: 16}]
     FeeScheduleChanged:
@@ -6804,7 +6796,7 @@ components:
         account: {type: integer, format: int64}
         before: {$ref: '#/components/schemas/FeeSchedule'}
         after: {$ref: '#/components/schemas/FeeSchedule'}
-        sequence: {type: integer, format: int64, description: 'Sequence of the last change that the call has caused'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{account: 1, before: {}, after: {makerFeeBps: -0.25, takerFeeBps: 1.75, source: own, minimumFee: '1.00', minimumAsset: USD}, sequence: 16}]
     FeesChanged:
       type: object
@@ -6813,7 +6805,7 @@ components:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/FeesSet'}
         after: {$ref: '#/components/schemas/FeesSet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, before: {makerFeeBps: 10, takerFeeBps: 20}, after: {makerFeeBps: 10, takerFeeBps: 100}, sequence: 16}]
     MatchingPolicy:
       description: Decides which of the orders at one price trade. The default is price-time
@@ -6832,7 +6824,7 @@ components:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/MatchingPolicySet'}
         after: {$ref: '#/components/schemas/MatchingPolicySet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, before: {matchingPolicy: price-time}, after: {matchingPolicy: pro-rata}, sequence: 20}]
     PriceBand:
       type: object
@@ -6856,7 +6848,7 @@ components:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/PriceBandSet'}
         after: {$ref: '#/components/schemas/PriceBandSet'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, before: {bandBps: 2000, collarBps: 1000, referencePrice: null}, after: {bandBps: null, collarBps: null, referencePrice: null},
           sequence: 6}]
     Rules:
@@ -6868,8 +6860,8 @@ components:
         bounds: {$ref: '#/components/schemas/BoundsSet'}
         margin: {$ref: '#/components/schemas/MarginTermsSet'}
         fees: {$ref: '#/components/schemas/FeesSet'}
-        priceBand: {$ref: '#/components/schemas/PriceBandSet', description: Missing if prices are not decimal numbers}
-        ticks: {$ref: '#/components/schemas/TicksSet', description: Missing if prices are not decimal numbers}
+        priceBand: {$ref: '#/components/schemas/PriceBandSet', description: Omitted if prices are not decimal numbers}
+        ticks: {$ref: '#/components/schemas/TicksSet', description: Omitted if prices are not decimal numbers}
         durations: {$ref: '#/components/schemas/DurationsSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{symbol: ACME, limits: {maxOrderQuantity: null, maxOrderValue: '500.000', maxPosition: '0.0', maxDayVolume: null}, fees: {makerFeeBps: 10,
@@ -6882,7 +6874,7 @@ components:
       properties:
         symbol: {type: string}
         cancelledOrders: {type: integer, format: int64}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, cancelledOrders: 2, sequence: 28}]
     DelistedFlag:
       type: object
@@ -6897,7 +6889,7 @@ components:
         before: {$ref: '#/components/schemas/DelistedFlag'}
         after: {$ref: '#/components/schemas/DelistedFlag'}
         cancelledOrders: {type: integer, format: int64}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{symbol: ACME, cancelledOrders: 1, before: {delisted: false}, after: {delisted: true}, sequence: 33}]
     HaltChange:
       type: object
@@ -6917,12 +6909,12 @@ components:
       type: object
       required: [halted, sequence]
       properties:
-        exchange: {type: string, description: Random id of the exchange. Missing if it has no journal}
+        exchange: {type: string, description: Random ID of the exchange. Omitted if it has no journal}
         timeline: {type: integer, format: int64, description: 'Begins at 1, and grows with each restore from a backup'}
-        fork: {type: integer, format: int64, description: The sequence after which the timeline began. What the earlier timeline had after it is lost}
+        fork: {type: integer, format: int64, description: The sequence at which this timeline forked. Later changes on the previous timeline are lost}
         halted: {type: boolean, description: Whether the whole market is halted}
         withdrawalsFrozen: {type: boolean, description: Whether the withdrawals of all accounts are frozen}
-        haltReason: {type: string, enum: [operator, circuit-breaker], description: Who has halted the market. Missing if it is not halted}
+        haltReason: {type: string, enum: [operator, circuit-breaker], description: Who has halted the market. Omitted if it is not halted}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{halted: true, sequence: 21}]
     MarketChanged:
@@ -6932,7 +6924,7 @@ components:
         instruments: {type: integer, format: int64, description: Number of instruments whose phase changed}
         before: {$ref: '#/components/schemas/Halt'}
         after: {$ref: '#/components/schemas/Halt'}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{instruments: 1, before: {halted: false}, after: {halted: true}, sequence: 19}]
     Capacities:
       description: Maximum numbers
@@ -6951,27 +6943,27 @@ components:
       type: object
       required: [orders, ordersPerSide, ordersPerAccount, accounts, holdings, idsPerSecond, idSeconds, sequence]
       properties:
-        orders: {type: integer, format: int64, description: Maximum of open orders}
-        ordersPerSide: {type: integer, format: int64, description: Maximum of open orders on a side of an instrument}
-        ordersPerAccount: {type: integer, format: int64, description: Maximum of open orders of an account without a limit of its own}
-        accounts: {type: integer, format: int64, description: 'Maximum of accounts, including closed ones that ever had a balance'}
-        holdings: {type: integer, format: int64, description: 'Maximum of assets and instruments of all accounts, without the first asset of each account'}
-        idsPerSecond: {type: integer, format: int64, description: Maximum of new client order ids in a second}
-        idSeconds: {type: integer, format: int64, description: Seconds for which each client order id is remembered}
-        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+        orders: {type: integer, format: int64, description: Maximum number of open orders}
+        ordersPerSide: {type: integer, format: int64, description: Maximum number of open orders on a side of an instrument}
+        ordersPerAccount: {type: integer, format: int64, description: Default maximum number of open orders per account}
+        accounts: {type: integer, format: int64, description: 'Maximum number of accounts, including closed ones that ever had a balance'}
+        holdings: {type: integer, format: int64, description: 'Maximum number of assets and instruments of all accounts, without the first asset of each account'}
+        idsPerSecond: {type: integer, format: int64, description: Maximum number of new client order IDs per second}
+        idSeconds: {type: integer, format: int64, description: Seconds for which each client order ID is remembered}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the request has caused}
       examples: [{orders: 250000, ordersPerSide: 125000, ordersPerAccount: 5000, accounts: 200000, holdings: 250000, idsPerSecond: 300000,
           idSeconds: 15, sequence: 16}]
     CapacitiesInUse:
       type: object
       required: [orders, ordersPerSide, ordersPerAccount, accounts, holdings, idsPerSecond, idSeconds, used, sequence]
       properties:
-        orders: {type: integer, format: int64, description: Maximum of open orders}
-        ordersPerSide: {type: integer, format: int64, description: Maximum of open orders on a side of an instrument}
-        ordersPerAccount: {type: integer, format: int64, description: Maximum of open orders of an account without a limit of its own}
-        accounts: {type: integer, format: int64, description: 'Maximum of accounts, including closed ones that ever had a balance'}
-        holdings: {type: integer, format: int64, description: 'Maximum of assets and instruments of all accounts, without the first asset of each account'}
-        idsPerSecond: {type: integer, format: int64, description: Maximum of new client order ids in a second}
-        idSeconds: {type: integer, format: int64, description: Seconds for which each client order id is remembered}
+        orders: {type: integer, format: int64, description: Maximum number of open orders}
+        ordersPerSide: {type: integer, format: int64, description: Maximum number of open orders on a side of an instrument}
+        ordersPerAccount: {type: integer, format: int64, description: Default maximum number of open orders per account}
+        accounts: {type: integer, format: int64, description: 'Maximum number of accounts, including closed ones that ever had a balance'}
+        holdings: {type: integer, format: int64, description: 'Maximum number of assets and instruments of all accounts, without the first asset of each account'}
+        idsPerSecond: {type: integer, format: int64, description: Maximum number of new client order IDs per second}
+        idSeconds: {type: integer, format: int64, description: Seconds for which each client order ID is remembered}
         used: {$ref: '#/components/schemas/CapacitiesUsed'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{orders: 250000, ordersPerSide: 125000, ordersPerAccount: 5000, accounts: 200000, holdings: 250000, idsPerSecond: 300000,
@@ -6993,8 +6985,8 @@ components:
         traders: {type: integer, format: int64, description: 'Users with the role trader, including the members of firms'}
         firms: {type: integer, format: int64, description: Number of firms}
         accounts: {$ref: '#/components/schemas/AccountCounts'}
-        verifications: {$ref: '#/components/schemas/Waiting', description: Accounts that wait for their verification}
-        proposals: {$ref: '#/components/schemas/Waiting', description: 'Open proposals, up to 1000. Missing while the database is down'}
+        verifications: {$ref: '#/components/schemas/Waiting', description: Accounts pending verification}
+        proposals: {$ref: '#/components/schemas/Waiting', description: 'Open proposals, up to 1000. Omitted while the database is down'}
         transfers: {type: array, items: {$ref: '#/components/schemas/WaitingTransfers'}, description: 'The open transfers by type, status and asset'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{openOrders: 4210, traders: 290, firms: 2, accounts: {open: 308, killed: 1, withdrawalsFrozen: 0, undermargined: 0},
@@ -7013,7 +7005,7 @@ components:
       required: [count]
       properties:
         count: {type: integer, format: int64}
-        oldestTime: {$ref: '#/components/schemas/Timestamp', description: Since when the oldest one waits. Missing if none does}
+        oldestTime: {$ref: '#/components/schemas/Timestamp', description: When the oldest pending request was made. Omitted if there is none}
     WaitingTransfers:
       type: object
       required: [type, status, asset, amount, count, oldestTime]
@@ -7029,7 +7021,7 @@ components:
       required: [accounts]
       properties:
         accounts: {type: array, items: {$ref: '#/components/schemas/RestrictedAccount'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{accounts: [{account: 3, name: ann, isFirm: false, killed: true, withdrawalsFrozen: false, marginState: normal}]}]
     RestrictedAccount:
       type: object
@@ -7040,13 +7032,13 @@ components:
         isFirm: {type: boolean}
         killed: {type: boolean, description: Whether the kill switch is engaged}
         withdrawalsFrozen: {type: boolean}
-        marginState: {type: string, enum: [normal, margin-call, liquidation, deficit], description: That of a cash account is normal}
+        marginState: {type: string, enum: [normal, margin-call, liquidation, deficit], description: Always normal for a cash account}
     FixSessions:
       type: object
       required: [sessions]
       properties:
         sessions: {type: array, items: {$ref: '#/components/schemas/FixSession'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{sessions: []}]
     FixSession:
       type: object
@@ -7064,7 +7056,7 @@ components:
         state: {type: string, enum: [catching-up, active, slow], description: 'A session takes no orders while it catches up with the exchange, or while its client is slow to read'}
         nextSent: {type: integer, format: int64, description: MsgSeqNum of the next message to the client}
         nextReceived: {type: integer, format: int64, description: MsgSeqNum of the next message from the client}
-        unreadBytes: {type: integer, format: int64, description: What waits for the client to read it}
+        unreadBytes: {type: integer, format: int64, description: Bytes queued for the client}
       examples: [{id: '1', user: north, key: 9f2c41d07be3a655, beginString: FIX.4.4, senderCompId: DESK1, targetCompId: BOURSE, dropCopy: false,
           address: 192.0.2.7, logonTime: 1700000000000000, state: active, nextSent: 42, nextReceived: 17, unreadBytes: 0}]
     DecimalText:
@@ -7079,27 +7071,29 @@ components:
         type: {type: string, description: Always about:blank}
         title: {type: string, description: Name of the HTTP status}
         status: {type: integer, format: int64, description: HTTP status}
-        code: {type: string, description: Stable code for programs. docs/reference/protocol/errors.md lists all codes}
-        detail: {type: string, description: 'Sentence for people, which can change'}
+        code: {type: string, description: 'Stable, machine-readable code, listed in docs/reference/protocol/errors.md'}
+        detail: {type: string, description: 'Human-readable message, which may change'}
         field: {type: string, description: 'Field, parameter or header with the error'}
         allowed: {type: string, description: Allowed values}
       examples: [{type: 'about:blank', title: Bad Request, status: 400, code: invalid-field, detail: 'side must be one of [buy, sell], but is "up"', field: side,
           allowed: 'one of [buy, sell]'}]
     Instrument:
-      description: Market data has the statistics of the day, but no fees and no matching policy. The analysis has only symbol, tickSize and lotSize
+      description: >-
+        Market data has the statistics of the day, but no fees and no matching policy. The signal service has only symbol, tickSize and
+        lotSize
       type: object
       required: [symbol, lotSize]
       properties:
         symbol: {type: string}
         base: {type: string, description: Asset that is traded}
         quote: {type: string, description: Asset in which prices are paid}
-        tickSize: {$ref: '#/components/schemas/DecimalText', description: 'Step of prices, in the quote asset. With a table, the smallest one'}
+        tickSize: {$ref: '#/components/schemas/DecimalText', description: 'Price increment, in the quote asset. With a table, the smallest one'}
         tickTable: {$ref: '#/components/schemas/TickTable', description: Only if the step depends on the price}
         priceUnit: {$ref: '#/components/schemas/DecimalText', description: Price of one tick of the binary protocol. Only after a change of the tick size}
-        tickDivisor: {type: integer, format: int64, description: 'With priceUnit: what orders of the binary protocol must name'}
-        lotSize: {$ref: '#/components/schemas/DecimalText', description: 'Step of quantities, in the base asset'}
+        tickDivisor: {type: integer, format: int64, description: The divisor that binary protocol orders must specify. Included with priceUnit}
+        lotSize: {$ref: '#/components/schemas/DecimalText', description: 'Quantity increment, in the base asset'}
         phase: {$ref: '#/components/schemas/Phase'}
-        makerFeeBps: {type: number, format: double, description: 'Fee in basis points of the value, for orders that were in the book before'}
+        makerFeeBps: {type: number, format: double, description: 'Fee in basis points of the value, for orders that were resting in the book'}
         takerFeeBps: {type: number, format: double, description: 'Fee in basis points of the value, for orders that trade on arrival'}
         feeAsset: {$ref: '#/components/schemas/FeeAsset'}
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
@@ -7117,7 +7111,7 @@ components:
         symbol: {type: string, minLength: 1, maxLength: 16, description: The instrument. A split or a dividend concerns all instruments of its base asset}
         type: {type: string, enum: [split, dividend, symbol-change]}
         exDate: {type: string, pattern: '^\d{4}-\d{2}-\d{2}$', description: 'a date after the present trading date, such as 2027-03-15'}
-        now: {type: boolean, description: 'In place of exDate: the action takes effect at once'}
+        now: {type: boolean, description: 'In place of exDate: the action takes effect immediately'}
         newShares: {type: integer, format: int64, x-also: string, minimum: 1, maximum: 10000, description: A split gives this number of shares for oldShares}
         oldShares: {type: integer, format: int64, x-also: string, minimum: 1, maximum: 10000, description: It is above newShares in a reverse split}
         cashInLieuPrice:
@@ -7131,13 +7125,13 @@ components:
       required: [id, symbol, type, exDate, status, updateTime, sequence]
       properties:
         id: {type: string}
-        symbol: {type: string, description: Present symbol of the instrument}
+        symbol: {type: string, description: Current symbol of the instrument}
         type: {type: string, enum: [split, dividend, symbol-change]}
         exDate: {type: string, description: The first trading date with the new terms}
         status: {type: string, enum: [scheduled, applied, cancelled, failed]}
         updateTime: {$ref: '#/components/schemas/Timestamp', description: When the action got its status}
-        sequence: {type: integer, format: int64, description: The output that gave it its status}
-        reason: {type: string, description: The error code that says why it has failed}
+        sequence: {type: integer, format: int64, description: Sequence of the last status change}
+        reason: {type: string, description: 'The error code, if the action failed'}
         newShares: {type: integer, format: int64, description: A split gives this number of shares for oldShares}
         oldShares: {type: integer, format: int64}
         cashInLieuPrice: {$ref: '#/components/schemas/DecimalText', description: Price of a pre-split share at which fractions are paid}
@@ -7152,17 +7146,17 @@ components:
       required: [actions]
       properties:
         actions: {type: array, items: {$ref: '#/components/schemas/CorporateAction'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{actions: []}]
     DayStatistics:
-      description: Trades since the start of the trading day. Prices are missing before the first trade
+      description: Trades since the start of the trading day. Prices are omitted before the first trade
       type: object
       required: [volume, turnover, trades]
       properties:
         open: {$ref: '#/components/schemas/DecimalText'}
         high: {$ref: '#/components/schemas/DecimalText'}
         low: {$ref: '#/components/schemas/DecimalText'}
-        last: {$ref: '#/components/schemas/DecimalText', description: 'Last price, maybe of an earlier day'}
+        last: {$ref: '#/components/schemas/DecimalText', description: 'Last price, possibly from an earlier day'}
         previousClose: {$ref: '#/components/schemas/DecimalText', description: Last price of the previous trading day}
         volume: {$ref: '#/components/schemas/DecimalText', description: Traded quantity in the base asset}
         turnover: {$ref: '#/components/schemas/DecimalText', description: Traded value in the quote asset}
@@ -7170,7 +7164,7 @@ components:
         trades: {type: integer, format: int64, minimum: 0, description: Number of trades}
     AnalysisDecimal: {type: string, pattern: '^-?[0-9]+(\.[0-9]+)?$', description: An exact number of either sign and any length}
     AnalysisCandle:
-      description: The prices are missing if the conditions of all trades exclude them
+      description: The prices are omitted if the conditions of all trades exclude them
       type: object
       required: [start, end, volume, buyVolume, sellVolume, turnover, trades]
       properties:
@@ -7184,11 +7178,11 @@ components:
         buyVolume: {$ref: '#/components/schemas/AnalysisDecimal', description: Quantity of trades whose aggressor was the buyer}
         sellVolume: {$ref: '#/components/schemas/AnalysisDecimal', description: Quantity of trades whose aggressor was the seller}
         turnover: {$ref: '#/components/schemas/AnalysisDecimal', description: Sum of price times quantity}
-        vwap: {$ref: '#/components/schemas/AnalysisDecimal', description: Turnover divided by volume. Missing without volume}
+        vwap: {$ref: '#/components/schemas/AnalysisDecimal', description: Turnover divided by volume. Omitted without volume}
         trades: {type: integer, format: int64, minimum: 0, description: Number of trades}
-        simulated: {type: boolean, description: True for a candle that is invented in whole or in part. Missing for a real one}
+        simulated: {type: boolean, description: 'True for a fully or partly synthetic candle, otherwise omitted'}
         indicators:
-          description: Values by column, such as rsi_14, of the requested indicators and those of the setting state.indicators
+          description: Values by column, such as rsi_14, of the requested indicators and those of the state.indicators setting
           type: object
           additionalProperties: {$ref: '#/components/schemas/AnalysisDecimal'}
     Candle:
@@ -7241,7 +7235,7 @@ components:
       type: object
       required: [price, quantity, venue, ageMicros]
       properties:
-        price: {$ref: '#/components/schemas/DecimalText', description: 'Price without fee'}
+        price: {$ref: '#/components/schemas/DecimalText', description: Price excluding fees}
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'Displayed quantity'}
         venue: {type: string, description: 'bourse, or the name of another venue'}
         ageMicros: {type: integer, format: int64, description: 'Age of the book'}
@@ -7260,17 +7254,17 @@ components:
       additionalProperties: false
       required: [symbol, side, quantity]
       properties:
-        symbol: {type: string, minLength: 1, maxLength: 16, description: 'Symbol of the instrument'}
+        symbol: {type: string, minLength: 1, maxLength: 16, description: Instrument symbol}
         side: {type: string, enum: [buy, sell], description: 'Side of the order'}
         algorithm: {type: string, enum: [sweep, twap, vwap, pov, iceberg], description: 'Default: sweep'}
         paper: {type: boolean, description: 'Whether all executions are simulated. Only in a simulated market, and not for iceberg'}
-        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: 'Default: the own account'}
+        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: 'Default: your account'}
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
         startTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: A time within seven days}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a total quantity above 0'}
         price: {$ref: '#/components/schemas/Positive', description: 'a limit above 0, without fee'}
         durationSeconds: {type: integer, format: int64, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
-        intervalSeconds: {type: integer, format: int64, minimum: 1, maximum: 3600, description: 'Time between two slices, 5 at first. Not for sweep'}
+        intervalSeconds: {type: integer, format: int64, minimum: 1, maximum: 3600, description: 'Time between slices, 5 by default. Not for sweep'}
         participationBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a quantity above 0 for each slice of an iceberg'}
         profile: {type: array, minItems: 1, maxItems: 96, items: {type: integer, format: int64, minimum: 0, maximum: 1000000000}, description: 'For vwap, weights of equal parts of the duration'}
@@ -7282,7 +7276,7 @@ components:
         quantity: {$ref: '#/components/schemas/Positive', description: 'a total quantity above 0'}
         price: {$ref: '#/components/schemas/Positive', description: 'a limit above 0, without fee'}
         durationSeconds: {type: integer, format: int64, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
-        intervalSeconds: {type: integer, format: int64, minimum: 1, maximum: 3600, description: 'Time between two slices, 5 at first. Not for sweep'}
+        intervalSeconds: {type: integer, format: int64, minimum: 1, maximum: 3600, description: 'Time between slices, 5 by default. Not for sweep'}
         participationBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a quantity above 0 for each slice of an iceberg'}
         paused: {type: boolean, description: 'True pauses the order, and false resumes it'}
@@ -7291,7 +7285,7 @@ components:
       type: object
       required: [id, account, user, symbol, side, algorithm, paper, quantity, startTime, endTime, status, working, decisions, filledQuantity, value, fee]
       properties:
-        id: {type: string, description: 'Id among the parent orders'}
+        id: {type: string, description: ID among the parent orders}
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
         account: {type: integer, format: int64, description: 'Account number'}
         user: {type: string, description: 'The sender'}
@@ -7312,7 +7306,7 @@ components:
         working: {type: boolean, description: 'Whether a slice can still be executed'}
         decisions: {type: integer, format: int64, description: 'Number of routing decisions'}
         filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Executed quantity'}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'Executed value without fee'}
+        value: {$ref: '#/components/schemas/DecimalText', description: Executed value excluding fees}
         fee: {$ref: '#/components/schemas/DecimalText', description: 'Sum of the fees'}
         averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Rounded to 12 digits'}
         repeated: {type: boolean, description: 'Whether the order was sent before'}
@@ -7324,7 +7318,7 @@ components:
       required: [orders]
       properties:
         orders: {type: array, items: {$ref: '#/components/schemas/ParentOrder'}, description: 'Oldest first'}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{orders: [{id: '1', account: 2, user: trader-0, symbol: ACME, side: buy, algorithm: twap, paper: false, quantity: '5.0', startTime: 1700000000100000,
               endTime: 1700000600100000, intervalSeconds: 60, status: running, decisions: 1, filledQuantity: '0.5', value: '15', fee: '0.03',
               averagePrice: '30', working: false}]}]
@@ -7339,7 +7333,7 @@ components:
       required: [decisions]
       properties:
         decisions: {type: array, items: {$ref: '#/components/schemas/RoutingDecision'}, description: 'Oldest first'}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{decisions: [{time: 1700000006200000, rule: 1, mode: paper, side: buy, quantity: '5.0', lotSize: '0.1', latencyBps: 10, venues: [{venue: bourse,
                   access: live, feeBps: 20, ageMicros: 0, latencyMicros: 0, levels: [{price: '30.00', quantity: '494.0'}]}], children: [{price: '29.90',
                   quantity: '2.0', venue: kraken}], sequence: 42, number: 1, results: [{filledQuantity: '2.0', value: '59.8', fee: '0.2392',
@@ -7356,7 +7350,7 @@ components:
         side: {type: string, enum: [buy, sell], description: 'Side of the order'}
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity of the slice'}
         price: {$ref: '#/components/schemas/DecimalText', description: 'Limit'}
-        lotSize: {$ref: '#/components/schemas/DecimalText', description: 'Step of quantities'}
+        lotSize: {$ref: '#/components/schemas/DecimalText', description: Quantity increment}
         latencyBps: {type: integer, format: int64, description: 'Cost of a second of latency'}
         venues: {type: array, items: {$ref: '#/components/schemas/RoutingVenue'}, description: 'All venues, including unused ones'}
         children: {type: array, items: {$ref: '#/components/schemas/ChildOrder'}, description: 'Cheapest venue first'}
@@ -7373,11 +7367,11 @@ components:
       type: object
       required: [status, filledQuantity, value, fee]
       properties:
-        status: {type: string, enum: [working, done, missed, deferred, rejected, unknown], description: 'A missed order did not arrive in time. A deferred one was rejected for a passing reason'}
-        orderId: {type: string, description: 'Id at the venue. Paper orders have none'}
+        status: {type: string, enum: [working, done, missed, deferred, rejected, unknown], description: A missed order did not arrive in time. A deferred order was rejected for a transient reason}
+        orderId: {type: string, description: ID at the venue. Paper orders have none}
         reason: {type: string, description: 'Error code of a rejection'}
         filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Executed quantity'}
-        value: {$ref: '#/components/schemas/DecimalText', description: 'Executed value without fee'}
+        value: {$ref: '#/components/schemas/DecimalText', description: Executed value excluding fees}
         fee: {$ref: '#/components/schemas/DecimalText', description: 'Sum of the fees'}
         averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Rounded to 12 digits'}
     NewChatRoom:
@@ -7394,7 +7388,7 @@ components:
         id: {type: string}
         name: {type: string}
         members: {type: array, items: {type: string}, description: The owner is the first. Empty for the floor}
-        sequence: {type: integer, format: int64, description: Number of the newest message}
+        sequence: {type: integer, format: int64, description: Number of the latest message}
       examples: [{id: floor, name: Floor, members: [], sequence: 12}]
     ChatRooms:
       type: object
@@ -7467,20 +7461,20 @@ components:
       properties:
         symbol: {type: string}
         phase: {$ref: '#/components/schemas/Phase'}
-        haltReason: {type: string, enum: [circuit-breaker], description: Missing unless the circuit breaker has halted the instrument}
+        haltReason: {type: string, enum: [circuit-breaker], description: Omitted unless the circuit breaker has halted the instrument}
         auction:
-          description: Result of the auction if it ended now. Missing outside auctions
+          description: Result of the auction if it ended now. Omitted outside auctions
           type: object
           required: [price, volume, surplus]
           properties:
             price: {$ref: '#/components/schemas/DecimalText'}
             volume: {$ref: '#/components/schemas/DecimalText', description: Quantity that would trade}
-            surplus: {$ref: '#/components/schemas/DecimalText', description: Quantity that would remain. Negative for sell orders}
+            surplus: {$ref: '#/components/schemas/DecimalText', description: Auction imbalance. Negative for a sell imbalance}
         sequence: {type: integer, format: int64, description: Sequence of the last change of the book}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
         bids: {type: array, items: {$ref: '#/components/schemas/Level'}, description: Highest price first}
         asks: {type: array, items: {$ref: '#/components/schemas/Level'}, description: Lowest price first}
-        books: {type: array, items: {$ref: '#/components/schemas/PastBook'}, description: 'Past books, oldest first. Missing in the current book'}
+        books: {type: array, items: {$ref: '#/components/schemas/PastBook'}, description: 'Past books, oldest first. Omitted in the current book'}
         complete: {type: boolean, description: Whether all books of the requested time are still stored}
       examples: [{symbol: ACME, sequence: 25, time: 1705312801500000, bids: [{price: '99.90', quantity: '6', orders: 1}], asks: [{price: '100.10', quantity: '5',
               orders: 1}], books: [{sequence: 21, time: 1705312800000000, bids: [{price: '99.90', quantity: '10', orders: 1}], asks: [{price: '100.10',
@@ -7490,7 +7484,7 @@ components:
       required: [symbol, lastTradeId, complete, levels]
       properties:
         symbol: {type: string}
-        lastTradeId: {type: string, description: 'Id of the newest trade that was counted, or 0'}
+        lastTradeId: {type: string, description: 'ID of the latest trade that was counted, or 0'}
         complete: {type: boolean, description: 'False if the day has more prices than fit, or if market data has missed its beginning'}
         levels: {type: array, items: {$ref: '#/components/schemas/VolumeLevel'}, description: Lowest price first}
       examples: [{symbol: ACME, lastTradeId: '2', complete: true, levels: [{price: '99.90', volume: '4'}, {price: '100.10', volume: '5'}]}]
@@ -7511,7 +7505,7 @@ components:
       type: object
       required: [id, sequence, time, price, quantity, aggressor]
       properties:
-        id: {type: string, description: Number of the match}
+        id: {type: string, description: Match number}
         sequence: {type: integer, format: int64, description: Sequence of the trade}
         time: {$ref: '#/components/schemas/Timestamp'}
         price: {$ref: '#/components/schemas/DecimalText'}
@@ -7532,26 +7526,26 @@ components:
       required: [symbol]
       properties:
         symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
-        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the newest trade'}
+        time: {$ref: '#/components/schemas/Timestamp', description: Time of the latest trade}
         session:
           type: object
           properties:
             start: {$ref: '#/components/schemas/Timestamp', description: 'Start of the session'}
-            previousClose: {$ref: '#/components/schemas/DecimalText', description: 'Last price of the session before, adjusted for splits and dividends. Missing in the first session'}
+            previousClose: {$ref: '#/components/schemas/DecimalText', description: 'Last price of the session before, adjusted for splits and dividends. Omitted in the first session'}
             open: {$ref: '#/components/schemas/DecimalText'}
             high: {$ref: '#/components/schemas/DecimalText'}
             low: {$ref: '#/components/schemas/DecimalText'}
-            close: {$ref: '#/components/schemas/DecimalText', description: 'Latest price of the regular session. Like open, high and low, it is missing before the open'}
+            close: {$ref: '#/components/schemas/DecimalText', description: 'Latest price of the regular session. Like open, high and low, it is omitted before the open'}
             last: {$ref: '#/components/schemas/DecimalText', description: 'Latest price, which can be from extended hours'}
             change: {$ref: '#/components/schemas/DecimalText', description: 'last minus previousClose, or in the first session minus open'}
             volume: {$ref: '#/components/schemas/DecimalText', description: Traded quantity}
             vwap: {$ref: '#/components/schemas/DecimalText', description: 'Average price, weighted by volume'}
             trades: {type: integer, format: int64, description: Number of trades}
             relativeVolume: {$ref: '#/components/schemas/DecimalText', description: 'The volume in percent of the usual volume by this time of day'}
-        premarket: {$ref: '#/components/schemas/ExtendedHours', description: Trading before the open. Missing if there was none}
-        postmarket: {$ref: '#/components/schemas/ExtendedHours', description: Trading after the close. Missing if there was none}
+        premarket: {$ref: '#/components/schemas/ExtendedHours', description: Trading before the open. Omitted if there was none}
+        postmarket: {$ref: '#/components/schemas/ExtendedHours', description: Trading after the close. Omitted if there was none}
         quote:
-          description: The best bid and ask. Missing without quotes
+          description: The best bid and ask. Omitted without quotes
           type: object
           properties:
             bid: {$ref: '#/components/schemas/DecimalText'}
@@ -7561,14 +7555,14 @@ components:
             mid: {$ref: '#/components/schemas/DecimalText'}
             spread: {$ref: '#/components/schemas/DecimalText'}
         lastTrade:
-          description: The quote that was in force at the newest trade, and its aggressor
+          description: The quote that was in force at the latest trade, and its aggressor
           type: object
           properties:
             bid: {$ref: '#/components/schemas/DecimalText'}
             ask: {$ref: '#/components/schemas/DecimalText'}
             aggressor: {type: string, enum: [buy, sell]}
         indicators:
-          description: The indicators of the setting state.indicators at the newest completed candle, such as rsi_14_5m
+          description: The indicators of the state.indicators setting at the latest completed candle, such as rsi_14_5m
           type: object
           additionalProperties: {$ref: '#/components/schemas/AnalysisDecimal'}
         averages:
@@ -7587,7 +7581,7 @@ components:
             return: {type: number, description: Average return of all instruments}
             relative: {type: number, description: Return of this instrument minus the average}
         ticks:
-          description: Newest trades, newest first
+          description: Latest trades, newest first
           type: array
           maxItems: 50
           items:
@@ -7597,9 +7591,9 @@ components:
               time: {$ref: '#/components/schemas/Timestamp'}
               price: {$ref: '#/components/schemas/DecimalText'}
               quantity: {$ref: '#/components/schemas/DecimalText'}
-              aggressor: {type: string, enum: [buy, sell], description: Missing if it is not known}
+              aggressor: {type: string, enum: [buy, sell], description: Omitted if it is not known}
         signals:
-          description: Newest signal of each engine, newest first
+          description: Latest signal of each engine, newest first
           type: array
           items: {$ref: '#/components/schemas/Signal'}
       examples: [{symbol: ACME, time: 1772461805000000, session: {start: 1772461804000000, open: '102.00', last: '101.50', change: '-0.50', vwap: '101.234567'},
@@ -7614,13 +7608,13 @@ components:
         sequence: {type: integer, format: int64, description: "Sequence of the instrument's latest tick. Not unique, because a bar close repeats it"}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that trade'}
         symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
-        engine: {type: string, description: 'Id of the engine, such as range'}
+        engine: {type: string, description: 'ID of the engine, such as range'}
         version: {type: string, description: Version of the engine}
         class: {type: string, description: 'New class of the instrument, such as NEW_HIGH'}
         strength: {type: integer, format: int64, description: 'In 1/10,000. Each engine defines its meaning'}
-        price: {$ref: '#/components/schemas/DecimalText', description: Price of that trade. Missing if the engine did not use it}
-        reason: {type: string, description: 'Why it was sent, as an English sentence for people'}
-        neutral: {type: boolean, description: "True for a return to the engine's normal class, else missing"}
+        price: {$ref: '#/components/schemas/DecimalText', description: Price of that trade. Omitted if the engine did not use it}
+        reason: {type: string, description: Human-readable reason for the signal}
+        neutral: {type: boolean, description: 'True for a return to the engine''s normal class, otherwise omitted'}
     EngineIds:
       type: object
       required: [engines]
@@ -7650,7 +7644,7 @@ components:
       properties:
         engine: {type: string}
         updating: {type: boolean, description: Whether a newer result is being computed}
-        updateTime: {$ref: '#/components/schemas/Timestamp', description: 'When this result was computed. Missing until the first result after a restart is ready'}
+        updateTime: {$ref: '#/components/schemas/Timestamp', description: When this result was computed. Omitted until the first result after a restart is ready}
         classes: {type: array, items: {$ref: '#/components/schemas/ScorecardClass'}}
       examples: [{engine: trend, updating: false, updateTime: 1772463600000000, classes: [{version: '1', class: UP, signals: 1, startTime: 1772463000000000,
         endTime: 1772463000000000, horizons: [{horizon: 1d, verdict: too-little-data, completed: 0, compared: 0, independent: 0}]}]}]
@@ -7666,7 +7660,7 @@ components:
         horizons: {type: array, items: {$ref: '#/components/schemas/ScorecardHorizon'}}
     ScorecardHorizon:
       type: object
-      description: Returns and rates are fractions, so 0.01 is 1 %. Unknown values are missing
+      description: Returns and rates are fractions, so 0.01 is 1 %. Unknown values are omitted
       required: [horizon, verdict, completed, compared, independent]
       properties:
         horizon: {type: string, description: '1m, 5m or 30m in minutes, or 1d, 5d or 10d in trading days'}
@@ -7691,23 +7685,23 @@ components:
         symbol: {$ref: '#/components/schemas/InstrumentSymbol', description: 'Required, except for the type scan'}
         type: {type: string, enum: [price, signal, scan]}
         scan: {type: string, minLength: 1, maxLength: 500, description: 'A scan such as change > 2 and relative_volume > 300. The alert stays, and fires when instruments enter it'}
-        name: {type: string, minLength: 1, maxLength: 64, description: What you call the scan}
+        name: {type: string, minLength: 1, maxLength: 64, description: Display name for the scan}
         price: {$ref: '#/components/schemas/AlertPrice'}
-        direction: {type: string, enum: [rises, falls], description: 'Without it, the way from the last price to that of the alert'}
+        direction: {type: string, enum: [rises, falls], description: Defaults to the direction from the last price to the alert price}
         engine: {type: string, minLength: 1, maxLength: 64, description: 'Only signals of this engine, which must be running'}
         class: {type: string, minLength: 1, maxLength: 64, description: 'Only signals of this class of a running engine, such as NEW_HIGH'}
-        repeat: {type: boolean, description: 'Whether an alert on signals stays, and fires at most once in a minute'}
+        repeat: {type: boolean, description: Whether a signal alert stays active after firing. It fires at most once per minute}
       examples: [{symbol: ACME, type: price, price: '105.00'}]
     Alert:
       type: object
       required: [id, type]
       properties:
         id: {type: string}
-        symbol: {type: string, description: 'It follows a change of the symbol. An alert on a scan has none'}
+        symbol: {type: string, description: Updated on symbol changes. Omitted for scan alerts}
         type: {type: string, enum: [price, signal, scan]}
         scan: {type: string}
         name: {type: string}
-        price: {$ref: '#/components/schemas/DecimalText', description: 'It follows splits'}
+        price: {$ref: '#/components/schemas/DecimalText', description: Adjusted for splits}
         direction: {type: string, enum: [rises, falls]}
         engine: {type: string}
         class: {type: string}
@@ -7733,13 +7727,13 @@ components:
       properties:
         status: {type: string, enum: [none, pending, delivered, failed], description: none if you had no webhook}
         attempts: {type: integer, format: int64}
-        result: {type: string, description: How the last attempt has ended}
+        result: {type: string, description: Result of the last delivery attempt}
     AlertList:
       type: object
       required: [version]
       properties:
         version: {type: string}
-        alerts: {type: array, items: {$ref: '#/components/schemas/Alert'}, description: 'Those that wait, newest first'}
+        alerts: {type: array, items: {$ref: '#/components/schemas/Alert'}, description: 'Active alerts, newest first'}
         firings: {type: array, items: {$ref: '#/components/schemas/Firing'}, description: Newest first}
         webhook: {$ref: '#/components/schemas/AlertWebhook'}
         maxAlerts: {type: integer, format: int64}
@@ -7771,7 +7765,7 @@ components:
       required: [time, delivered, result]
       properties:
         time: {$ref: '#/components/schemas/Timestamp'}
-        delivered: {type: boolean, description: Whether the receiver has answered with a status from 200 to 299}
+        delivered: {type: boolean, description: Whether the receiver has responded with a status from 200 to 299}
         result: {type: string, description: 'The status, or why there is none'}
       examples: [{time: 1700000000000000, delivered: true, result: Status 204}]
     MarketCondition:
@@ -7787,7 +7781,7 @@ components:
         engine: {type: string, minLength: 1, maxLength: 64}
         class: {type: string, minLength: 1, maxLength: 64}
         startTime: {$ref: '#/components/schemas/Timestamp', description: 'Earlier trades and signals do not count'}
-        searchTime: {$ref: '#/components/schemas/Timestamp', description: 'That of the last result, so that the search goes on from there'}
+        searchTime: {$ref: '#/components/schemas/Timestamp', description: 'The searchTime from the previous result, to resume the search'}
         splitTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last split that the price includes'}
     MarketConditions:
       type: object
@@ -7800,16 +7794,16 @@ components:
       type: object
       required: [status]
       properties:
-        status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'With split, convert the price and ask again. With unavailable, just ask again. With unknown, see missing'}
-        missing: {type: string, enum: [symbol, engine, class, scan], description: The field whose value the analysis does not know}
+        status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'For split, adjust the price and retry. For unavailable, retry. For unknown, see missing'}
+        missing: {type: string, enum: [symbol, engine, class, scan], description: The field with an unknown value}
         detail: {type: string, description: 'For a missing engine or class a sentence with those that exist, and for a scan the position of its error, what is loading, or which indicator lacks history'}
         symbols: {type: array, items: {type: string}, description: 'The first 100 matches of a scan, in its order'}
-        symbol: {type: string, description: The present symbol}
+        symbol: {type: string, description: The current symbol}
         time: {$ref: '#/components/schemas/Timestamp', description: 'When the condition was met'}
         price: {$ref: '#/components/schemas/DecimalText', description: 'The price that has met it, or the last one for the type present'}
         signal: {$ref: '#/components/schemas/Signal'}
         nextTime: {$ref: '#/components/schemas/Timestamp', description: 'The startTime of a condition that starts now'}
-        searchTime: {$ref: '#/components/schemas/Timestamp', description: 'How far the search has come'}
+        searchTime: {$ref: '#/components/schemas/Timestamp', description: The time up to which the search is complete}
         splitTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last split, 0 if there was none'}
         newShares: {type: integer, format: int64}
         oldShares: {type: integer, format: int64}
@@ -7826,7 +7820,7 @@ components:
         verdict:
           type: string
           enum: [equal, different, engine-changed, too-old]
-          description: Whether both results have the same bytes, or the reason why there is no second one
+          description: Whether the recomputed signal is byte-identical, or why it could not be recomputed
         published: {$ref: '#/components/schemas/EngineResult'}
         recomputed: {$ref: '#/components/schemas/EngineResult'}
         states:
@@ -7852,7 +7846,7 @@ components:
             required: [name]
             properties:
               name: {type: string}
-              value: {type: string, description: A decimal number. Missing if it was not known}
+              value: {type: string, description: A decimal number. Omitted if it was not known}
         bytes: {type: string, description: 'The row in a batch of signals, in hexadecimal digits'}
     ReportedOrder:
       type: object
@@ -7864,10 +7858,10 @@ components:
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
         orderType: {type: string}
-        price: {$ref: '#/components/schemas/DecimalText', description: 'The last limit. Missing if the order had none'}
+        price: {$ref: '#/components/schemas/DecimalText', description: The last limit. Omitted if the order had none}
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'Whole quantity'}
         filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Executed quantity'}
-        averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Rounded. Missing without an execution'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded. Omitted without an execution}
         status: {type: string, enum: [new, filled, cancelled]}
         cancelReason: {type: string}
         sellShort: {type: boolean, description: Only for a short sale}
@@ -7885,15 +7879,15 @@ components:
         side: {type: string, enum: [buy, sell]}
         price: {$ref: '#/components/schemas/DecimalText'}
         quantity: {$ref: '#/components/schemas/DecimalText'}
-        value: {$ref: '#/components/schemas/DecimalText', description: Without fee}
+        value: {$ref: '#/components/schemas/DecimalText', description: Without fees}
         fee: {$ref: '#/components/schemas/AnalysisDecimal', description: Negative for trades that were allocated away}
         asset: {type: string, description: Asset of value and fee}
         baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
-        liquidity: {type: string, enum: [maker, taker, auction, allocation, allocated-away], description: A maker order was in the book before}
+        liquidity: {type: string, enum: [maker, taker, auction, allocation, allocated-away], description: A maker order was resting in the book}
         sellShort: {type: boolean, description: Only for a short sale}
-        orderId: {type: string, description: Missing for an allocation}
-        match: {type: string, description: Number of the match. The executions of both orders have it}
-        executionId: {type: string, description: Id of the execution. Missing for an allocation}
+        orderId: {type: string, description: Omitted for an allocation}
+        match: {type: string, description: 'Match number, shared by both sides'' executions'}
+        executionId: {type: string, description: ID of the execution. Omitted for an allocation}
         amendment: {type: string, enum: [corrected, cancelled], description: 'Only if an operator has amended the trade. The row has its latest terms, and a cancelled trade the quantity 0'}
         liquidation: {type: boolean, description: Only if the exchange has placed the order to liquidate a position}
         reason: {type: string, description: Why the trade was amended}
@@ -7903,12 +7897,12 @@ components:
       properties:
         symbol: {type: string}
         quantity: {$ref: '#/components/schemas/DecimalText'}
-        acquired: {$ref: '#/components/schemas/Timestamp', description: 'Time of the purchase. Missing if it is unknown'}
+        acquired: {$ref: '#/components/schemas/Timestamp', description: Time of the purchase. Omitted if it is unknown}
         sold: {$ref: '#/components/schemas/Timestamp', description: 'Time of the sale'}
         asset: {type: string, description: 'Asset of the amounts, except for a cost with a costAsset'}
         cost: {$ref: '#/components/schemas/DecimalText', description: Price of the purchase with its fee}
         proceeds: {$ref: '#/components/schemas/DecimalText', description: Price of the sale without its fee}
-        gain: {$ref: '#/components/schemas/DecimalText', description: 'proceeds minus cost, negative for a loss. Missing if their assets differ, because the exchange knows no rate'}
+        gain: {$ref: '#/components/schemas/DecimalText', description: 'proceeds minus cost, negative for a loss. Omitted if their assets differ, because currencies are not converted'}
         kind: {type: string, enum: [sale, short-sale, fraction, dividend], description: 'A dividend has the held quantity, its time as sold, and its amount as proceeds'}
         costAsset: {type: string, description: 'Asset of the cost, if it is not that of the proceeds'}
     CustomerTurnover:
@@ -7916,8 +7910,8 @@ components:
       required: [firm, asset, bought, sold, fees]
       properties:
         firm: {type: integer, format: int64}
-        account: {type: integer, format: int64, description: Missing in the sums of a firm}
-        name: {type: string, description: Name of the account}
+        account: {type: integer, format: int64, description: Omitted in the sums of a firm}
+        name: {type: string, description: Account name}
         asset: {type: string, description: Asset of the amounts}
         bought: {$ref: '#/components/schemas/AnalysisDecimal'}
         sold: {$ref: '#/components/schemas/AnalysisDecimal'}
@@ -8009,7 +8003,7 @@ components:
       properties:
         symbol: {type: string}
         resolution: {type: integer, format: int64, description: Length of a candle in seconds}
-        complete: {type: boolean, description: 'False if older candles may be missing, because the history has not answered'}
+        complete: {type: boolean, description: 'False if older candles may be missing, because the history has not responded'}
         candles: {type: array, items: {$ref: '#/components/schemas/Candle'}}
       examples: [{symbol: ACME, resolution: 60, complete: true, candles: [{start: 1705312800000000, open: '99.90', close: '99.90', high: '99.90', low: '99.90',
               volume: '4', turnover: '399.60', trades: 1}]}]
@@ -8020,7 +8014,7 @@ components:
         symbol: {type: string}
         complete: {type: boolean, description: Whether all trades of the requested period are still stored}
         trades: {type: array, items: {$ref: '#/components/schemas/Trade'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{symbol: ACME, complete: true, trades: [{id: '1', sequence: 25, time: 1705312801500000, price: '99.90', quantity: '4', aggressor: sell}]}]
     Companies:
       type: object
@@ -8066,7 +8060,7 @@ components:
       required: [signals]
       properties:
         cursor: {type: string, description: 'The position after this page, from which to poll or subscribe. Only in responses to a request with after'}
-        next: {type: string, description: 'Equals cursor. Missing on the last page'}
+        next: {type: string, description: Equals cursor. Omitted on the last page}
         signals:
           type: array
           items: {$ref: '#/components/schemas/Signal'}
@@ -8118,7 +8112,7 @@ components:
       required: [rows, sequence, time]
       properties:
         rows: {type: array, items: {$ref: '#/components/schemas/ReportedTrade'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
       examples: [{rows: [{time: 1767796800015000, sequence: 101, account: 4, symbol: ACME, side: buy, price: '102.00', quantity: '10', value: '1020.00',
@@ -8128,7 +8122,7 @@ components:
       required: [rows, sequence, time]
       properties:
         rows: {type: array, items: {$ref: '#/components/schemas/ReportedOrder'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
       examples: [{rows: [{time: 1767643200001000, orderId: '83886082', account: 1, symbol: ACME, side: sell, orderType: limit, timeInForce: gtc, price: '105.00',
@@ -8138,7 +8132,7 @@ components:
       required: [rows, sequence, time]
       properties:
         rows: {type: array, items: {$ref: '#/components/schemas/RealisedGain'}}
-        legalName: {type: string, description: Name of the account's owner. Missing while the gateway does not answer}
+        legalName: {type: string, description: Name of the account's owner. Omitted while the gateway is unavailable}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
       examples: [{rows: [{symbol: ACME, quantity: '10', acquired: 1767627000000000, sold: 1767643200001000, asset: USD, cost: '1001.00', proceeds: '1048.95',
@@ -8160,15 +8154,15 @@ components:
       properties:
         symbol: {type: string}
         side: {type: string, enum: [long, short]}
-        opened: {$ref: '#/components/schemas/Timestamp', description: 'Time of the first share'}
-        closed: {$ref: '#/components/schemas/Timestamp', description: 'When the position was flat again. Missing while it is open'}
-        quantity: {$ref: '#/components/schemas/DecimalText', description: 'All shares that it has taken on, counted after its last split'}
-        entryPrice: {$ref: '#/components/schemas/DecimalText', description: 'Their average price, without fees'}
-        exitPrice: {$ref: '#/components/schemas/DecimalText', description: 'The average price at which they were given up. Missing while it is open'}
+        opened: {$ref: '#/components/schemas/Timestamp', description: When the position was opened}
+        closed: {$ref: '#/components/schemas/Timestamp', description: When the position was flat again. Omitted while it is open}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total shares entered, adjusted for splits'}
+        entryPrice: {$ref: '#/components/schemas/DecimalText', description: 'Their average price, excluding fees'}
+        exitPrice: {$ref: '#/components/schemas/DecimalText', description: Average exit price. Omitted while the position is open}
         asset: {type: string, description: The currency}
-        fees: {$ref: '#/components/schemas/DecimalText', description: 'Of all its trades'}
+        fees: {$ref: '#/components/schemas/DecimalText', description: Total fees for the round trip}
         dividends: {$ref: '#/components/schemas/DecimalText', description: 'Below 0 for a short position'}
-        profit: {$ref: '#/components/schemas/DecimalText', description: 'After fees and with dividends. Missing while it is open'}
+        profit: {$ref: '#/components/schemas/DecimalText', description: After fees and with dividends. Omitted while it is open}
     TradingResults:
       type: object
       required: [asset, roundTrips, wins, losses, maxDrawdown, curve]
@@ -8177,9 +8171,9 @@ components:
         roundTrips: {type: integer, format: int64, description: Round trips that ended in the period}
         wins: {type: integer, format: int64, description: Those with a profit above 0}
         losses: {type: integer, format: int64, description: Those with a profit below 0}
-        averageWin: {$ref: '#/components/schemas/DecimalText', description: 'Missing without a win'}
-        averageLoss: {$ref: '#/components/schemas/DecimalText', description: 'Below 0. Missing without a loss'}
-        maxDrawdown: {$ref: '#/components/schemas/DecimalText', description: 'The largest fall of the profit from an earlier point of the curve'}
+        averageWin: {$ref: '#/components/schemas/DecimalText', description: Omitted without a win}
+        averageLoss: {$ref: '#/components/schemas/DecimalText', description: Below 0. Omitted without a loss}
+        maxDrawdown: {$ref: '#/components/schemas/DecimalText', description: Largest peak-to-trough decline in P&L}
         curve: {type: array, items: {$ref: '#/components/schemas/EquityPoint'}, description: 'At most 241 points, oldest first'}
     EquityPoint:
       type: object
@@ -8209,7 +8203,7 @@ components:
       required: [rows, sequence, time]
       properties:
         rows: {type: array, items: {$ref: '#/components/schemas/ExecutionQuality'}}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
       examples: [{rows: [{time: 1767643200001000, orderId: '83886082', account: 1, symbol: ACME, side: sell, quantity: '12', averagePrice: '105', touch: '105.00',
@@ -8273,10 +8267,10 @@ components:
         instruments:
           type: array
           items: {$ref: '#/components/schemas/Instrument'}
-        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Omitted on the last page}
       examples: [{total: 1, instruments: [{symbol: ACME, base: ACME, quote: USD, tickSize: '0.01', lotSize: '1', phase: continuous, day: {volume: '9',
                 turnover: '900.10', trades: 2, last: '100.10', open: '99.90', high: '100.10', low: '99.90', vwap: '100.01111111'}}]}]
     Csv:
-      description: The answer to format=csv. The first line has the names of the fields of a row, and each further line is a row
+      description: The response for format=csv, with a header line followed by one line per row
       type: string
       examples: ["time,sequence,account,symbol,side,price,quantity,value,fee,asset,liquidity,orderId,match,sellShort\r\n1767643200001000,33,1,ACME,sell,105.00,12,1260.00,1.26,USD,taker,83886082,3,\r\n"]
