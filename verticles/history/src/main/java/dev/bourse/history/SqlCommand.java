@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "sql",
         description = {
-            "Queries the history of ticks, bars, signals, trades and books.",
+            "Query the history of ticks, bars, signals, trades and books.",
             "The tables are ticks, quotes, splits, bars, signals, trades and books."
                     + " Each has day and time columns. Example:",
             "  ./bourse sql \"SELECT symbol, sum(volume) FROM bars WHERE day = current_date GROUP BY symbol\""
@@ -45,7 +45,7 @@ public final class SqlCommand implements Callable<Integer> {
     @Option(names = "--format", paramLabel = "FORMAT", description = "table, csv, json or parquet (default: table).")
     private Format format = Format.TABLE;
 
-    @Option(names = "--folder", paramLabel = "FOLDER", description = "History directory (default: data/history).")
+    @Option(names = "--folder", paramLabel = "DIR", description = "History directory (default: data/history).")
     private Path folder = Path.of("data", "history");
 
     @Option(

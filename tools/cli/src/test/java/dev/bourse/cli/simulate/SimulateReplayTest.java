@@ -46,9 +46,7 @@ class SimulateReplayTest {
                 .containsExactly("time,symbol,price,quantity,side", "1777689380600000,ETHEUR,100.5,0.25,buy");
         assertThat(result.resolve("report.txt"))
                 .content()
-                .contains("Add the trade list to get a score.",
-                        "No score, because",
-                        "Replayed but not scored: 1.");
+                .contains("Add the trade list to get a score.", "No score, because", "Replayed but not scored: 1.");
     }
 
     @Test

@@ -61,7 +61,7 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = CrashReport.UNTESTED,
         exitCodeOnExecutionException = CrashReport.UNTESTED,
         description = {
-            "Injects faults to find bugs in a trading bot.",
+            "Inject faults to find bugs in a trading bot.",
             "Runs the bot without faults, and then with each applicable fault. Each run has its"
                     + " own files and an isolated network that routes Binance and Alpaca hosts to a sandbox"
                     + " and blocks everything else.",
@@ -128,7 +128,7 @@ public final class CrashTestCommand implements Callable<Integer> {
                     "Number of parallel runs (default: based on the CPU count, or 1 with --allow or" + " --unsealed).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--max-failures", paramLabel = "N", description = "Stops after this many failures (default: 1).")
+    @Option(names = "--max-failures", paramLabel = "N", description = "Stop after this many failures (default: 1).")
     private int maxFailures = 1;
 
     @Option(
@@ -154,14 +154,14 @@ public final class CrashTestCommand implements Callable<Integer> {
 
     @Option(
             names = "--report",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description = "Directory for report.html and junit.xml (default: crashtest).")
     private Path folder = Path.of("crashtest");
 
-    @Option(names = "--watch", description = "Runs one seed and opens the web UI.")
+    @Option(names = "--watch", description = "Run one seed and open the web UI.")
     private boolean watch;
 
-    @Option(names = "--paused", description = "Pauses the market, so that only the bot and the faults move prices.")
+    @Option(names = "--paused", description = "Pause the market, so that only the bot and the faults move prices.")
     private boolean paused;
 
     @Mixin

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 public final class SandboxApplication {
     static final String OTHER_COMMANDS = "The other commands are in the full archive, bourse-VERSION.tar.gz";
 
-    @Option(names = "--version", versionHelp = true, description = "Shows the version.")
+    @Option(names = "--version", versionHelp = true, description = "Show the version.")
     boolean version;
 
     private SandboxApplication() {}

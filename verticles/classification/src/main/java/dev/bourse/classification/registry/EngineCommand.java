@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = 1,
         modelTransformer = CommandSettings.class,
         description = {
-            "Manages engines across the cluster: scans, Python, ONNX or parameter files.",
+            "Manage engines across the cluster: scans, Python, ONNX or parameter files.",
             "By default, it uses the Redis server that './bourse run' started in this directory.",
             "To use another server, add --redis.url=URL after the command."
         })
@@ -97,7 +97,7 @@ public final class EngineCommand implements Runnable {
         }
     }
 
-    @Command(name = "put", description = "Deploys a scan, Python file, model or parameter file as a new version.")
+    @Command(name = "put", description = "Deploy a scan, Python file, model or parameter file as a new version.")
     void put(
             @Parameters(paramLabel = "ID", description = "The engine ID.") String id,
             @Parameters(paramLabel = "FILE", description = "The payload file, or a quoted scan expression.")
@@ -208,7 +208,7 @@ public final class EngineCommand implements Runnable {
         });
     }
 
-    @Command(name = "list", description = "Lists the engines and where they run.")
+    @Command(name = "list", description = "List the engines and where they run.")
     void list() {
         try (Connection connection = connect()) {
             Map<String, RegistryEntry> entries = join(connection.registry().list());
@@ -225,7 +225,7 @@ public final class EngineCommand implements Runnable {
         }
     }
 
-    @Command(name = "info", description = "Lists an engine's versions.")
+    @Command(name = "info", description = "List an engine's versions.")
     void info(@Parameters(paramLabel = "ID", description = "The engine ID.") String id) {
         try (Connection connection = connect()) {
             RegistryEntry entry = join(connection.registry().list()).get(id);
@@ -257,7 +257,7 @@ public final class EngineCommand implements Runnable {
         out().println("engine '" + id + "' is restarting. './bourse engine list' shows its status");
     }
 
-    @Command(name = "remove", description = "Removes an engine.")
+    @Command(name = "remove", description = "Remove an engine.")
     void remove(@Parameters(paramLabel = "ID", description = "The engine ID.") String id) {
         try (Connection connection = connect()) {
             if (!join(connection.registry().remove(id))) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code bourse multicast}: follows the feed and prints its gaps. */
 @Command(
         name = "multicast",
-        description = "Subscribes to both lines of the multicast market data feed and reports gaps.",
+        description = "Subscribe to both lines of the multicast market data feed and report gaps.",
         footer = "The exit code is 1 if events were lost or a sector had no heartbeat.")
 public final class MulticastCommand implements Callable<Integer> {
 

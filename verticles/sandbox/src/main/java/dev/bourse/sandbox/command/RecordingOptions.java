@@ -20,7 +20,7 @@ public final class RecordingOptions {
             paramLabel = "FILE",
             arity = "1..*",
             description =
-                    "Replays a recording instead of simulating traders: ITCH, LOBSTER, DBN, Bitstamp or" + " Binance.")
+                    "Replay a recording instead of simulating traders: ITCH, LOBSTER, DBN, Bitstamp or" + " Binance.")
     private List<Path> files = List.of();
 
     @Option(

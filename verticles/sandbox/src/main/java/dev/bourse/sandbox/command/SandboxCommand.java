@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sandbox",
         description = {
-            "Runs a simulated exchange for testing trading bots.",
+            "Run a simulated exchange for testing trading bots.",
             "It keeps nothing on disk, and prints its address and keys when it is ready.",
             "Given a command, it runs the bot in an isolated network that routes Binance and"
                     + " Alpaca hosts to the sandbox and blocks everything else, and exits with the bot's"
@@ -62,21 +62,21 @@ public final class SandboxCommand implements Callable<Integer> {
             description = "Seed for the simulated market (default: random, printed at startup).")
     private @Nullable Long seed;
 
-    @Option(names = "--paused", description = "Pauses the market clock at startup and after each reset.")
+    @Option(names = "--paused", description = "Pause the market clock at startup and after each reset.")
     private boolean paused;
 
-    @Option(names = "--json", description = "Prints only the address and keys, as one line of JSON.")
+    @Option(names = "--json", description = "Print only the address and keys, as one line of JSON.")
     private boolean json;
 
     @Option(
             names = "--until-eof",
-            description = "Exits when standard input closes, so that the sandbox stops with its parent process.")
+            description = "Exit when standard input closes, so that the sandbox stops with its parent process.")
     private boolean untilEof;
 
     @Option(
             names = "--write",
             paramLabel = "PATH",
-            description = "Keeps the bot's changes to this file or directory. '/' turns file isolation off.")
+            description = "Keep the bot's changes to this file or directory. '/' turns file isolation off.")
     private List<String> write = List.of();
 
     @Mixin

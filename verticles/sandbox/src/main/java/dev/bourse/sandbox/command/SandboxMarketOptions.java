@@ -34,19 +34,19 @@ public final class SandboxMarketOptions implements AutoCloseable {
     @Option(
             names = "--exchange-info",
             paramLabel = "FILE",
-            description = "Loads pairs and filters from a saved Binance exchangeInfo response.")
+            description = "Load pairs and filters from a saved Binance exchangeInfo response.")
     private @Nullable Path exchangeInfo;
 
     @Option(
             names = "--bars",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Loads US stocks and their price history from these bar files.")
+            description = "Load US stocks and their price history from these bar files.")
     private List<Path> bars = List.of();
 
     @Option(
             names = "--empty",
-            description = "Runs without simulated traders, for tests that place both sides of a trade.")
+            description = "Run without simulated traders, for tests that place both sides of a trade.")
     private boolean empty;
 
     @Option(

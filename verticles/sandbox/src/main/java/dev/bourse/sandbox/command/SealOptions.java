@@ -14,12 +14,12 @@ public final class SealOptions {
     @Option(
             names = "--allow",
             paramLabel = "HOST:PORT",
-            description = "Lets the bot reach an external server, such as its database.")
+            description = "Let the bot reach an external server, such as its database.")
     private List<String> allowed = List.of();
 
     @Option(
             names = "--unsealed",
-            description = "Runs the bot without isolation. It must read the sandbox address from BOURSE_URL.")
+            description = "Run the bot without isolation. It must read the sandbox address from BOURSE_URL.")
     private boolean unsealed;
 
     /** Whether the program can reach anything outside. */

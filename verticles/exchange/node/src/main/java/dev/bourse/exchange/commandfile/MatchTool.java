@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "match",
         description = {
-            "Applies a file of order commands to an empty order book.",
+            "Apply a file of order commands to an empty order book.",
             "Files ending in .gz are gzip-compressed."
         })
 public final class MatchTool implements Callable<Integer> {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code replay JOURNAL}: replays a journal up to a command, and prints the state of the exchange. */
-@Command(name = "replay", description = "Replays a journal, or one day of it, and prints the exchange's state.")
+@Command(name = "replay", description = "Replay a journal, or one day of it, and print the exchange's state.")
 public final class ReplayTool implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
