@@ -199,10 +199,7 @@ public final class ExchangeGroup implements Group {
                 "exchange.timeline",
                 "Timeline number, which increases with each restore",
                 c -> c.timelines().current().number());
-        gauges.gauge(
-                "exchange.version",
-                "Active data version, which determines the rules and formats",
-                SequencerCounts::version);
+        gauges.gauge("exchange.version", "Active data version", SequencerCounts::version);
         gauges.gauge(
                 "exchange.outputs.verified",
                 "Last output verified against its checksum in the journal",
@@ -217,8 +214,7 @@ public final class ExchangeGroup implements Group {
                 "exchange.connections.refused",
                 "Connections rejected for an invalid secret, plus rejected archive requests",
                 node::refused);
-        gauges.gauge(
-                "exchange.answers.waited", "Responses delayed by client backpressure", SequencerCounts::waitedAnswers);
+        gauges.gauge("exchange.answers.waited", "Responses delayed by a client", SequencerCounts::waitedAnswers);
         gauges.gauge("exchange.clients", "Clients whose latest responses are stored", SequencerCounts::clients);
         gauges.gauge("exchange.orders.open", "Open orders", SequencerCounts::openOrders);
         gauges.gauge("exchange.orders.most", "Maximum number of open orders", SequencerCounts::maxOrders);
