@@ -35,10 +35,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures how far the crowd is from real markets, and prints the table of docs/reference/simulation-accuracy.md. A day of
- * five default stocks is compared with a day of four US stocks, and half an hour of their books with Bitstamp's. Each
- * figure is the median over all pairs. Beside it stands that of the US stocks among each other, or of the two halves of
- * Bitstamp's recording.
+ * Measures how far the crowd is from real markets, and prints the table of docs/reference/simulation-accuracy.md. A day
+ * of five default stocks is compared with a day of four US stocks, and half an hour of their books with Bitstamp's.
+ * Each figure is the median over all pairs. Beside it stands that of the US stocks among each other, or of the two
+ * halves of Bitstamp's recording.
  */
 @Tag("long")
 class CrowdDistanceIT {
