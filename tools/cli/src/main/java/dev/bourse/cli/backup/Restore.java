@@ -223,7 +223,7 @@ final class Restore {
         if (fork.isPresent()) {
             nodes(fork.get());
             out.println("Make sure that the old nodes can never start again. Then start " + start() + ".");
-            out.println("In a real market, withdrawals then stay frozen until an operator has settled the losses.");
+            out.println("In a real market, withdrawals then stay frozen until two operators release them.");
         }
     }
 

@@ -8,7 +8,7 @@ public enum StylizedFact {
     VOLATILITY_CLUSTERING("autocorrelation of absolute 10 s returns", 0.07, 0.25, ""),
     SIGN_MEMORY("autocorrelation of the signs of aggressive orders", 0.3, 0.7, ""),
     BURSTINESS("variance / mean of the aggressive orders in 10 s", 5, 40, ""),
-    OPENING_VOLUME("volume in the first half hour / in a midday half hour", 2, 5, ""),
+    OPENING_VOLUME("volume in the first half hour / at midday", 2, 5, ""),
     TRADING_MESSAGES_PERCENT("share of order messages that trade", 4, 10, " %"),
     MINUTE_DEVIATION_BPS("deviation of one-minute returns", 1, 10, " bp");
 
