@@ -37,37 +37,6 @@ public final class ApiGenerator {
             private Api() {}
         """;
 
-    private static final String CALL = """
-        import dev.bourse.platform.access.Role;
-        import dev.bourse.platform.access.Scope;
-        import java.util.*;
-        import java.util.stream.Collectors;
-
-        /** The gateway's operations, each with the scope that an API key needs and the roles that may call it. */
-        public enum Call {
-            %s;
-
-            private static final Map<String, Call> BY_OPERATION =
-                    Arrays.stream(values()).collect(Collectors.toMap(Call::operation, call -> call));
-
-            private final String operation;
-            private final Scope scope;
-            private final EnumSet<Role> roles;
-
-            Call(String operation, Scope scope, Role first, Role... others) {
-                this.operation = operation;
-                this.scope = scope;
-                this.roles = EnumSet.of(first, others);
-            }
-
-            public static Optional<Call> of(String id) { return Optional.ofNullable(BY_OPERATION.get(id)); }
-            public String operation() { return operation; }
-            public Scope scope() { return scope; }
-            public boolean allows(Role role) { return roles.contains(role); }
-            public List<Role> roles() { return List.copyOf(roles); }
-        }
-        """;
-
     private final Schema components;
     private final List<String> calls = new ArrayList<>();
     private final Map<String, Map<String, Integer>> bodies = new TreeMap<>();
@@ -162,7 +131,7 @@ public final class ApiGenerator {
         ApiGenerator generator = new ApiGenerator(contract.child("components"));
         contract.children("paths").values().forEach(generator::collectOperations);
         Path root = Path.of(arguments[1]);
-        write(root, "request", "Call", CALL.formatted(String.join(",\n    ", generator.calls)));
+        write(root, "request", "Call", generator.callSource());
         write(root, "request", "Parameters", generator.parametersSource());
         write(root, "request", "Body", generator.bodySource());
         // Written last, because Maven skips the generator if this file is up to date.
@@ -232,6 +201,39 @@ public final class ApiGenerator {
             return resolve(components.child(parts[2]).child(parts[3]));
         }
         return schema;
+    }
+
+    private String callSource() {
+        return """
+            import dev.bourse.platform.access.Role;
+            import dev.bourse.platform.access.Scope;
+            import java.util.*;
+            import java.util.stream.Collectors;
+
+            /** The gateway's operations, each with the scope that an API key needs and the roles that may call it. */
+            public enum Call {
+                %s;
+
+                private static final Map<String, Call> BY_OPERATION =
+                        Arrays.stream(values()).collect(Collectors.toMap(Call::operation, call -> call));
+
+                private final String operation;
+                private final Scope scope;
+                private final EnumSet<Role> roles;
+
+                Call(String operation, Scope scope, Role first, Role... others) {
+                    this.operation = operation;
+                    this.scope = scope;
+                    this.roles = EnumSet.of(first, others);
+                }
+
+                public static Optional<Call> of(String id) { return Optional.ofNullable(BY_OPERATION.get(id)); }
+                public String operation() { return operation; }
+                public Scope scope() { return scope; }
+                public boolean allows(Role role) { return roles.contains(role); }
+                public List<Role> roles() { return List.copyOf(roles); }
+            }
+            """.formatted(String.join(",\n    ", calls));
     }
 
     /** One class serves all operations, because most parameters are read by code that several operations share. */

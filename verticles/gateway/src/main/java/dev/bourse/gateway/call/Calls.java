@@ -120,7 +120,7 @@ public final class Calls {
             contract.check(
                     call.operation(),
                     request.parameters().asMap(),
-                    request.body() == Fields.ABSENT ? null : request.body().asMap());
+                    request.body().equals(Fields.ABSENT) ? null : request.body().asMap());
             Handler handler = handlers.get(call);
             if (handler == null) {
                 throw new IllegalStateException(call + " has no handler");

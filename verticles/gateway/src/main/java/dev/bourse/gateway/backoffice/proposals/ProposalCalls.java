@@ -90,7 +90,7 @@ final class ProposalCalls {
                         () -> fields.path().invalid("the path of an endpoint that is subject to four-eyes approval"));
         // Otherwise a stolen API key could propose a new user or destination, which keys may not create.
         request.principal().authorize(Call.of(target.operation()).orElseThrow());
-        boolean absent = body == Fields.ABSENT;
+        boolean absent = body.equals(Fields.ABSENT);
         calls.contract().check(target.operation(), target.parameters(), absent ? null : body.asMap());
         String shown = absent ? "" : Audit.withoutSecrets(body.asMap()).encode();
         String proposer = request.principal().user();
