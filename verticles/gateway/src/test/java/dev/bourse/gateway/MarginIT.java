@@ -84,7 +84,7 @@ class MarginIT {
         place(sam, order("buy", "0.05", "1"));
 
         assertThat(detail(sellShort("0.05", "1000"), "credit-limit")).endsWith("The limit is 5000.000 USD");
-        assertThat(detail(sellShort("0.05", "101"), "insufficient-margin")).endsWith("lacks 495.000 USD");
+        assertThat(detail(sellShort("0.05", "101"), "insufficient-margin")).endsWith("shortfall is 495.000 USD");
     }
 
     @Test

@@ -337,7 +337,7 @@ class ReportsIT {
                 .allSatisfy(row ->
                         assertThat(((JsonObject) row).getInteger("account")).isEqualTo(1));
         assertThat(get("trades?account=1", trader).rows()).hasSize(3);
-        assertThat(get("trades?account=2", trader).json().getString("detail")).isEqualTo("The user's own account is 1");
+        assertThat(get("trades?account=2", trader).json().getString("detail")).isEqualTo("The own account is 1");
         assertThat(get("tax", trader).rows()).hasSize(2);
     }
 
