@@ -13,9 +13,7 @@ public final class SlowAcceptanceFault extends RoutingFault {
                         .priority(10)
                         .aimsAt(FaultSite::trades)
                         .phrase(_ -> "your order stayed pending before it reached the exchange")
-                        .remedy(
-                                _ ->
-                                        "Treat a pending order as open, and wait for the fill instead of sleeping for a fixed time."),
+                        .remedy(_ -> "Treat a pending order as open, and wait until it actually fills."),
                 /* rejects= */ false);
     }
 }
