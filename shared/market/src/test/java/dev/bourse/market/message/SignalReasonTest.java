@@ -21,13 +21,16 @@ class SignalReasonTest {
         range NEW_LOW | minimum=1 breakout_minutes=-5 session_low=101 | Lowest price of the day
         range INSIDE | maximum=102 minimum=100 relative_volume=200 | \
         No new high or low. The recent range is 100.00 to 102.00
-        crossover ABOVE | long=100.126000 breakout_minutes=-7 | The short average is now above the long average of 100.13
+        crossover ABOVE | long=100.126000 breakout_minutes=-7 | \
+        The short average is now above the long average of 100.13
         crossover BELOW | long=100.126000 breakout_minutes=-7 | \
         The short average is now below the long average, at the lowest price in 7 minutes
         reversion HIGH | mean=100.500000 deviation=0.19 | 2.6 standard deviations above the recent average of 100.50
         reversion LOW | mean=102.000000 deviation=0 | The price had been flat at 102.00, and is now below it
-        crossover ABOVE | last=54.34000000 long=54.218765432100 | The short average is now above the long average of 54.22
-        crossover ABOVE | last=0.00120000 long=0.001187654321 | The short average is now above the long average of 0.001188
+        crossover ABOVE | last=54.34000000 long=54.218765432100 | \
+        The short average is now above the long average of 54.22
+        crossover ABOVE | last=0.00120000 long=0.001187654321 | \
+        The short average is now above the long average of 0.001188
         range NEW_HIGH | last=1.10000000 maximum=1.09995000 | Above the recent high of 1.09995
         trend UP | last=54.34000000 ema=54.218765432100 | The engine provides no reason. Inputs: last 54.34, ema 54.2188
         trend UP | rsi_14_5m=71.5000 | The engine provides no reason. Inputs: last 101.00, rsi_14_5m 71.50
