@@ -67,6 +67,7 @@ public final class Schema {
     private final @Nullable String description;
     private final Set<String> types;
     private final @Nullable Set<String> allowed;
+    private final @Nullable String expression;
     private final @Nullable Pattern pattern;
     private final int minLength;
     private final int maxLength;
@@ -123,8 +124,9 @@ public final class Schema {
         types = texts(also.equals("number") ? kinds.add(also) : kinds);
         JsonArray values = schema.getJsonArray("enum");
         allowed = values == null ? null : texts(values);
-        String expression = schema.getString("pattern");
-        pattern = expression == null ? null : Pattern.compile(expression);
+        expression = schema.getString("pattern");
+        // In Java, unlike JSON Schema, $ also matches before a trailing line break.
+        pattern = expression == null ? null : Pattern.compile(expression.replaceFirst("\\$$", "\\\\z"));
         minLength = schema.getInteger("minLength", 0);
         maxLength = schema.getInteger("maxLength", Integer.MAX_VALUE);
         minimum = number(schema, "minimum");
@@ -308,7 +310,7 @@ public final class Schema {
             String max = maxLength == Integer.MAX_VALUE ? " or more" : " to " + maxLength;
             return invalid(field, length + " characters long", minLength + max + " characters");
         }
-        String matching = description == null ? "a string that matches " + pattern : description;
+        String matching = description == null ? "a string that matches " + expression : description;
         String form = pattern == null ? "a string without U+0000" : matching;
         return invalid(field, shown(field, text), allowed != null ? "one of " + allowed : form);
     }
