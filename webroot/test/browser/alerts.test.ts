@@ -179,7 +179,7 @@ describe('alerts', () => {
     const { api } = user;
     const onSignal = { symbol: stock.symbol, type: 'signal' } as const;
     for (const [terms, field, message] of [
-      [{ engine: 'rnage' }, 'engine', /^No engine has the id 'rnage', expected one of .*range/],
+      [{ engine: 'rnage' }, 'engine', /^No engine has the ID 'rnage', expected one of .*range/],
       [{ class: 'UP' }, 'class', /^No engine has the class 'UP', expected one of .*NEW_HIGH/],
       [
         { engine: 'range', class: 'ABOVE' },

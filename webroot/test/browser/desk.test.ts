@@ -35,7 +35,7 @@ describe('the chat', () => {
     await expect(page.getByRole('dialog')).toBeHidden();
     await page.getByRole('button', { name: 'Members' }).press('Enter');
     await type('Username', 'nobody-at-all');
-    await expect(page.getByRole('dialog')).toContainText('No user named nobody-at-all');
+    await expect(page.getByRole('dialog')).toContainText('No verified user named nobody-at-all');
     await type('Username', bob.name);
     await expect(page.getByRole('button', { name: `Remove ${bob.name}` })).toBeVisible();
     await page.keyboard.press('Escape');

@@ -32,7 +32,7 @@ class ClusterIT {
     private static final int MAX_SHOWN = 1_000;
 
     @TempDir
-    private static Path directory;
+    private Path directory;
 
     @Test
     void aFileWithUnknownSymbolsGivesTheSameResultsAsAnalyseIfWebStartsFirst() throws Exception {

@@ -70,7 +70,7 @@ class ClusterTutorialIT {
         assertThat(Command.shell(environment, folder, ISOLATED + "bash -e tutorial.sh"))
                 .containsSubsequence(
                         "cluster bourse: 5 members",
-                        "{\"signals\":[{\"sequence\":",
+                        "{\"signals\":[{\"id\":",
                         ",\"5\"\n",
                         "cluster bourse: 4 members",
                         " from state-",

@@ -131,7 +131,7 @@ class ReleaseIT {
         assertThat(linked)
                 .hasSizeGreaterThan(100)
                 .allSatisfy(file -> assertThat(file).exists());
-        assertThat(archive.resolve("README.md")).content().contains("bin/bourse run");
+        assertThat(archive.resolve("README.md")).content().contains("bin/bourse .", "./bourse run");
         assertThat(archive.resolve("docs/node_modules")).doesNotExist();
         assertThat(Program.runOrThrow("find", archive.toString(), "!", "-perm", "-o=r"))
                 .isBlank();
