@@ -10,10 +10,10 @@ info:
     next on every page but the last. Every change at the exchange has a sequence number. Responses omit fields without a value and may gain
     new fields, but unknown request fields are rejected. Errors are problem details (RFC 9457) with a stable code. Responses include an
     X-Request-ID header, and rate-limited endpoints add RateLimit-Limit, RateLimit-Remaining and RateLimit-Reset. To log in, call POST
-    /v1/session and send the access token as Authorization: Bearer. Bots can instead sign requests with an API key, which needs the in scope
+    /v1/session and send the access token as Authorization: Bearer. Bots can instead sign requests with an API key, which needs the scope in
     x-scope (read by default). Endpoints marked x-second-factor also require a two-factor authentication (2FA) code in the Bourse-Code
     header, and a real market requires you to enrol before using them. Endpoints that let an operator change state declare x-worst-case. If
-    its harm is loss, a real market requires four-eyes approval, except in the cases listed under alone. Live data is available over
+    "harm" is "loss", a real market requires four-eyes approval, except in the cases listed in "alone". Live data is available over
     WebSocket: /v1/marketdata/stream for market data, /v1/analysis/stream for states, signals and news, and /v1/stream for your account.
   license:
     name: Apache-2.0
@@ -1330,7 +1330,7 @@ paths:
       x-roles: [trader]
       x-scope: credentials
       parameters:
-        - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 hexadecimal digits in lower case}, description: Digest of the document}
+        - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 lowercase hexadecimal digits}, description: Digest of the document}
       requestBody:
         required: true
         content:
@@ -1928,7 +1928,7 @@ paths:
       summary: Get a parent order
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Order ID}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: a parent order ID}, description: Order ID}
       responses:
         '200':
           description: The order
@@ -1944,7 +1944,7 @@ paths:
       x-roles: [trader]
       x-scope: trade
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Order ID}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: a parent order ID}, description: Order ID}
       requestBody:
         required: true
         content:
@@ -1965,7 +1965,7 @@ paths:
       x-roles: [trader]
       x-scope: trade
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Order ID}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: a parent order ID}, description: Order ID}
       responses:
         '200':
           description: The order
@@ -1981,7 +1981,7 @@ paths:
       description: The gateway verifies each record's seal and recomputes its decision.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Order ID}
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: a parent order ID}, description: Order ID}
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only decisions with a higher number}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 100, default: 20}, description: Maximum number of entries}
       responses:
@@ -2439,7 +2439,7 @@ paths:
       security: [{service: []}]
       parameters:
         - {name: check, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Check ID}
-        - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 hexadecimal digits in lower case}, description: Digest of the document}
+        - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 lowercase hexadecimal digits}, description: Digest of the document}
       responses:
         '200':
           description: The file and its metadata
@@ -2502,7 +2502,7 @@ paths:
       x-roles: [operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
-        - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 hexadecimal digits in lower case}, description: Digest of the document}
+        - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 lowercase hexadecimal digits}, description: Digest of the document}
       responses:
         '200':
           description: The file and its metadata
@@ -4473,13 +4473,13 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
 components:
   securitySchemes:
-    session: {type: http, scheme: bearer, bearerFormat: JWT, description: Access token of POST /v1/session}
+    session: {type: http, scheme: bearer, bearerFormat: JWT, description: Access token from POST /v1/session}
     service: {type: http, scheme: bearer, description: Key of the payments.key setting or identity.key}
     vendor: {type: http, scheme: bearer, description: Token of the news.tokens setting}
     key: {type: apiKey, in: header, name: Bourse-Key, description: 'Signed request, also with Bourse-Timestamp, Bourse-Nonce and Bourse-Signature'}
   parameters:
     ChatRoom: {name: room, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]{1,36}$', description: floor or the id of a room}, description: The room}
-    ChatMember: {name: user, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9._~-]{1,64}$', description: the name of a user}, description: The member}
+    ChatMember: {name: user, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9._~-]{1,64}$', description: a username}, description: The member}
     FirmAccount: {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account of your firm. You can omit it if you have only one}
     Firm: {name: firm, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Firm number}
     Member: {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Member name}
@@ -4487,7 +4487,7 @@ components:
     ReportSymbol: {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only this instrument}
     ReportStart: {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Start of the period}
     ReportEnd: {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'End of the period, exclusive'}
-    ReportAfter: {name: after, in: query, schema: {type: string, pattern: '^\d{1,16}\.\d{1,18}$'}, description: 'The next of the page before: the time and number of its last row, with a point between'}
+    ReportAfter: {name: after, in: query, schema: {type: string, pattern: '^\d{1,16}\.\d{1,18}$'}, description: 'The cursor returned as next by the previous page: the time and number of its last row, separated by a dot'}
     Timeline: {name: timeline, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 500}, description: 'The timeline from GET /v1/market at the time you received the sequence in after. If set, a sequence lost in a restore is rejected'}
     After: {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: The next cursor from the previous page}
     ReportLimit: {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 10000, default: 100}, description: Maximum number of rows}
@@ -4573,11 +4573,11 @@ components:
       x-also: number
       pattern: '^(?=.*[1-9])\d{1,20}(\.\d{1,20})?$'
     OrderName:
-      description: 'the id of an order, or its clientOrderId after the prefix client:'
+      description: 'an order ID, or its clientOrderId after the prefix client:'
       type: string
       pattern: '^([1-9]\d{0,18}|client:[ -~]{1,36})$'
     OwnId:
-      description: a text of 1 to 36 printable ASCII characters that you choose
+      description: a string of 1 to 36 printable ASCII characters
       type: string
       pattern: '^[ -~]{1,36}$'
     Whole:
@@ -4604,12 +4604,12 @@ components:
       x-also: string
       minimum: 0
     Id:
-      description: an id, which is a whole number above 0 as text
+      description: a numeric ID string
       type: string
       x-also: number
       pattern: '^[1-9]\d{0,18}$'
     Cursor:
-      description: the next of the page before, or a whole number
+      description: the cursor returned as next by the previous page, or a whole number
       type: string
       x-also: number
       pattern: '^\d{1,18}$'
@@ -4950,8 +4950,8 @@ components:
           maxItems: 100
           items: {type: string, minLength: 1, maxLength: 16}
         asset: {type: string, minLength: 1, maxLength: 16, description: 'Currency of the two value limits, required if ambiguous. The key can only trade instruments priced in this asset'}
-        maxOrderValue: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: value of an order. A sell is worth at least its shares at the market'}
-        maxDayValue: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: value of the trades of a day in UTC plus the open orders'}
+        maxOrderValue: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: maximum order value. Sell orders are valued at no less than the market price'}
+        maxDayValue: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: maximum traded value per UTC day, including open orders'}
         collarBps: {type: integer, format: int64, minimum: 1, maximum: 10000, description: 'Distance of a buy above the last price, and of a sell below it, in basis points'}
       examples: [{symbols: [ACME], maxOrderValue: '1000.00', maxDayValue: '5000.00', collarBps: 200}]
     KeyLimits:
@@ -5733,7 +5733,7 @@ components:
         expires: {type: string, pattern: '^\d{4}-\d{2}-\d{2}$', description: a date such as 2030-01-31}
         fileName: {type: string, minLength: 1, maxLength: 200}
         bytes: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: size of the file in bytes'}
-        sha256: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest of the file as 64 hexadecimal digits in lower case}
+        sha256: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest of the file as 64 lowercase hexadecimal digits}
     DocumentUpload:
       type: object
       additionalProperties: false
@@ -5954,7 +5954,7 @@ components:
       required: [status]
       properties:
         status: {type: string, enum: [sent, paid, failed]}
-        reason: {type: string, pattern: '^[ -~]{1,36}$', description: a text of 1 to 36 printable ASCII characters without personal data that the owner of the account sees}
+        reason: {type: string, pattern: '^[ -~]{1,36}$', description: a string of 1 to 36 printable ASCII characters without personal data (visible to the account owner)}
       examples: [{status: sent}]
     PaymentAnswered:
       type: object
@@ -6025,7 +6025,7 @@ components:
       required: [status]
       properties:
         status: {type: string, enum: [approved, sent, paid, refused]}
-        reason: {type: string, pattern: '^[ -~]{1,36}$', description: a text of 1 to 36 printable ASCII characters that the owner of the account sees}
+        reason: {type: string, pattern: '^[ -~]{1,36}$', description: a string of 1 to 36 printable ASCII characters (visible to the account owner)}
       examples: [{status: approved}]
     Correction:
       type: object
@@ -7110,7 +7110,7 @@ components:
       properties:
         symbol: {type: string, minLength: 1, maxLength: 16, description: The instrument. A split or a dividend concerns all instruments of its base asset}
         type: {type: string, enum: [split, dividend, symbol-change]}
-        exDate: {type: string, pattern: '^\d{4}-\d{2}-\d{2}$', description: 'a date after the present trading date, such as 2027-03-15'}
+        exDate: {type: string, pattern: '^\d{4}-\d{2}-\d{2}$', description: 'a date after the current trading date, such as 2027-03-15'}
         now: {type: boolean, description: 'In place of exDate: the action takes effect immediately'}
         newShares: {type: integer, format: int64, x-also: string, minimum: 1, maximum: 10000, description: A split gives this number of shares for oldShares}
         oldShares: {type: integer, format: int64, x-also: string, minimum: 1, maximum: 10000, description: It is above newShares in a reverse split}
@@ -7262,7 +7262,7 @@ components:
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
         startTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: A time within seven days}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a total quantity above 0'}
-        price: {$ref: '#/components/schemas/Positive', description: 'a limit above 0, without fee'}
+        price: {$ref: '#/components/schemas/Positive', description: 'a limit price above 0, excluding fees'}
         durationSeconds: {type: integer, format: int64, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
         intervalSeconds: {type: integer, format: int64, minimum: 1, maximum: 3600, description: 'Time between slices, 5 by default. Not for sweep'}
         participationBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
@@ -7274,7 +7274,7 @@ components:
       additionalProperties: false
       properties:
         quantity: {$ref: '#/components/schemas/Positive', description: 'a total quantity above 0'}
-        price: {$ref: '#/components/schemas/Positive', description: 'a limit above 0, without fee'}
+        price: {$ref: '#/components/schemas/Positive', description: 'a limit price above 0, excluding fees'}
         durationSeconds: {type: integer, format: int64, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
         intervalSeconds: {type: integer, format: int64, minimum: 1, maximum: 3600, description: 'Time between slices, 5 by default. Not for sweep'}
         participationBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
@@ -7379,7 +7379,7 @@ components:
       additionalProperties: false
       required: [name]
       properties:
-        name: {type: string, maxLength: 32, pattern: '\S', description: a name that is not blank}
+        name: {type: string, maxLength: 32, pattern: '\S', description: a non-blank name without control characters}
       examples: [{name: Desk}]
     ChatRoom:
       type: object
@@ -7403,7 +7403,7 @@ components:
       required: [id, text]
       properties:
         id: {type: string, minLength: 1, maxLength: 64, description: Unique among your messages}
-        text: {type: string, maxLength: 500, pattern: '\S', description: a text that is not blank}
+        text: {type: string, maxLength: 500, pattern: '\S', description: a non-blank string}
       examples: [{id: '1', text: Good morning}]
     ChatMessage:
       type: object
@@ -7512,7 +7512,7 @@ components:
         quantity: {$ref: '#/components/schemas/DecimalText', description: In units of the base asset}
         aggressor: {type: string, enum: [buy, sell, auction], description: 'Side of the order that arrived last, or auction'}
     InstrumentSymbol:
-      description: a symbol of 1 to 64 printable ASCII characters except comma and double quote and backslash
+      description: a symbol of 1 to 64 printable ASCII characters without commas or double quotes or backslashes
       type: string
       pattern: '^[ !#-+\--\[\]-~]{1,64}$'
     ExtendedHours:
@@ -7674,7 +7674,7 @@ components:
         low: {type: number, description: Lower end of the 95 % confidence interval of meanExcess}
         high: {type: number, description: Upper end of that interval}
     AlertPrice:
-      description: a decimal number as text with up to 24 digits on each side of the point
+      description: a decimal string with up to 24 digits on each side of the point
       type: string
       pattern: '^-?\d{1,24}(\.\d{1,24})?$'
     NewAlert:
@@ -7776,7 +7776,7 @@ components:
         symbol: {$ref: '#/components/schemas/InstrumentSymbol', description: 'Required, except for the type scan'}
         type: {type: string, enum: [price, signal, present, scan], description: 'present and scan are never met. The result of present has the last price, and the times for a condition that starts now. That of scan has its symbols'}
         scan: {type: string, minLength: 1, maxLength: 500}
-        price: {type: string, maxLength: 100, pattern: '^-?\d+(\.\d+)?$', description: a decimal number as text}
+        price: {type: string, maxLength: 100, pattern: '^-?\d+(\.\d+)?$', description: a decimal string}
         direction: {type: string, enum: [rises, falls]}
         engine: {type: string, minLength: 1, maxLength: 64}
         class: {type: string, minLength: 1, maxLength: 64}
@@ -8254,7 +8254,7 @@ components:
       additionalProperties: false
       required: [symbol]
       properties:
-        symbol: {type: string, description: '1 to 64 printable ASCII characters except comma and double quote and backslash'}
+        symbol: {type: string, description: '1 to 64 printable ASCII characters without commas or double quotes or backslashes'}
         tickSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of prices. Default: 0.01'}
         lotSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of quantities. Default: 1'}
         referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: a recent price'}

@@ -18,7 +18,8 @@ public final class BearerTokens {
     public static AccessToken require(SessionReader sessions, @Nullable String authorization, long nowMillis) {
         return switch (sessions.bearer(authorization, nowMillis)) {
             case SessionReader.Unauthenticated nobody ->
-                throw Problem.of(ErrorCode.NOT_AUTHENTICATED).field("Authorization");
+                throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "This endpoint requires an access token")
+                        .field("Authorization");
             case SessionReader.Unknown unknown -> throw Problem.of(ErrorCode.SESSIONS_UNKNOWN, unknown.reason());
             case SessionReader.Live live -> live.token();
         };

@@ -119,6 +119,8 @@ public final class HttpListener {
         router.route().order(Integer.MIN_VALUE).handler(guard::begin).handler(this::checkSender);
         router.route().last().handler(context -> context.fail(404));
         router.route().last().failureHandler(Responses::fail);
+        // A path with an invalid escape sequence reaches no route.
+        router.errorHandler(400, context -> Responses.fail(context, Problem.of(ErrorCode.MALFORMED_REQUEST)));
         Certificate files = certificate;
         if (files == null) {
             return listen(router);

@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.HttpException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -124,6 +125,9 @@ public final class Responses {
     private static Problem problem(@Nullable Throwable failure, int status, Supplier<String> request) {
         if (failure instanceof Problem problem) {
             return problem;
+        }
+        if (failure instanceof HttpException rejected && rejected.getStatusCode() == 400) {
+            return Problem.of(ErrorCode.MALFORMED_REQUEST);
         }
         if (status >= 400 && status < 500) {
             return Problem.of(

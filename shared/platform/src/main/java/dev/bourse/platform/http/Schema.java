@@ -100,12 +100,21 @@ public final class Schema {
             JsonObject target = document.getJsonObject("components")
                     .getJsonObject("schemas")
                     .getJsonObject(reference.substring(SCHEMAS.length()))
-                    .copy()
-                    .mergeIn(schema);
-            target.remove("$ref");
+                    .copy();
+            JsonObject overrides = schema.copy();
+            if (expectation(schema) == null) {
+                overrides.remove("description");
+            }
+            target.mergeIn(overrides).remove("$ref");
             return of(document, target, depth + 1);
         }
         return new Schema(document, schema, depth);
+    }
+
+    /** The words that follow "must be" in an error: a lowercase description up to its colon, such as "a date". */
+    private static @Nullable String expectation(JsonObject schema) {
+        String text = schema.getString("description", "");
+        return text.isEmpty() || Character.isUpperCase(text.charAt(0)) ? null : text.split(": ", 2)[0];
     }
 
     private Schema(JsonObject document, JsonObject schema, int depth) {
@@ -113,9 +122,7 @@ public final class Schema {
         if (!KEYWORDS.containsAll(schema.fieldNames())) {
             throw new IllegalArgumentException("the contract has a schema with an unsupported keyword: " + schema);
         }
-        // A description names the form of the value before a colon, and an error does not need the rest.
-        String text = schema.getString("description");
-        description = text == null ? null : text.split(": ", 2)[0];
+        description = expectation(schema);
         closed = Boolean.FALSE.equals(additional);
         others = additional instanceof JsonObject each ? of(document, each, depth + 1) : null;
         also = schema.getString("x-also", "");

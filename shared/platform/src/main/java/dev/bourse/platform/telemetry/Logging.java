@@ -81,6 +81,8 @@ public final class Logging {
         for (String library : new String[] {"com.hazelcast", "io.vertx", "io.netty"}) {
             context.getLogger(library).setLevel(Level.WARN);
         }
+        // Netty warns if the machine has only a loopback interface, which is harmless.
+        context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
         // Arrow logs the buffers that a damaged file leaves open, but the reader already reports the damage.
         context.getLogger("org.apache.arrow").setLevel(Level.OFF);
         // These loggers warn at each start about intended behaviour: no CP subsystem, no other members, and a gauge

@@ -26,6 +26,8 @@ class HttpListenerTest {
     @BeforeAll
     static void start(Vertx vertx) {
         Router router = Router.router(vertx);
+        router.get("/search")
+                .handler(context -> context.end(context.queryParams().toString()));
         router.route()
                 .handler(context ->
                         context.end(ConnectionGuard.of(context).client().toString()));
@@ -58,6 +60,12 @@ class HttpListenerTest {
     void onlyAddressesLocalhostAndListedNamesAreServed(String host, int status) {
         assertThat(clients.status("GET / HTTP/1.1\r\nHost: " + host + "\r\n\r\n"))
                 .isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/search?q=5%25, 200", "/search?q=5%, 400", "/search?q=%zz, 400", "/search/%zz, 400"})
+    void anInvalidEscapeSequenceIsAClientError(String url, int status) {
+        assertThat(clients.status(head("GET " + url))).isEqualTo(status);
     }
 
     @Test

@@ -356,9 +356,7 @@ public final class Front extends VerticleBase {
 
     private Router router(String trader, Optional<String> standIn) {
         Connectors connectors = Objects.requireNonNull(started);
-        // A path with a wrong escape reaches no route.
-        Router router = Router.router(vertx)
-                .errorHandler(400, request -> Responses.fail(request, Problem.of(ErrorCode.MALFORMED_REQUEST)));
+        Router router = Router.router(vertx);
         control.accept(router);
         router.route().handler(routing -> {
             MultiMap headers =

@@ -18,7 +18,7 @@ public enum ErrorCode {
     MALFORMED_BODY(400, "The body or message is not a JSON object"),
     MISSING_BODY(400, "The endpoint requires a request body"),
     UNEXPECTED_BODY(400, "The endpoint does not accept a request body"),
-    MALFORMED_REQUEST(400, "The request is malformed, for example because of an invalid escape sequence in its path"),
+    MALFORMED_REQUEST(400, "The request is malformed, for example because of an invalid escape sequence in its URL"),
     UNKNOWN_PATH(404, "The path does not exist"),
     UNKNOWN_OPERATION(404, "The operation does not exist"),
     METHOD_NOT_ALLOWED(405, "The path does not support the method. The Allow header lists the supported methods"),
