@@ -111,7 +111,7 @@ public final class EngineCommand implements Runnable {
         }
         Path file = Path.of(payload);
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + " is not a payload file, check the path");
+            throw new IllegalArgumentException("file not found: " + file);
         }
         if (Files.size(file) == 0) {
             throw new IllegalArgumentException(file + " must contain a payload, but is empty");
@@ -247,7 +247,7 @@ public final class EngineCommand implements Runnable {
                 + (version.market().isEmpty() ? "" : ", needs " + String.join(", ", version.market())));
     }
 
-    @Command(name = "resume", description = "Restarts a suspended engine.")
+    @Command(name = "resume", description = "Resume a suspended engine.")
     void resume(@Parameters(paramLabel = "ID", description = "The engine ID.") String id) {
         try (Connection connection = connect()) {
             if (!join(connection.registry().resume(id, Clock.SYSTEM.millis()))) {

@@ -254,7 +254,7 @@ public final class AccountAccess {
         return exchange.model()
                 .account(account)
                 .flatMap(name::in)
-                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ORDER, "The account has no stored order " + name)
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ORDER, "Order " + name + " was not found")
                         .field("id"));
     }
 }

@@ -79,7 +79,7 @@ public final class SimulatedServicesGroup implements Group {
     @Override
     public Optional<String> announcement() {
         return pays
-                ? Optional.of("Simulated services pay transfers (--payments.answer) and check identities")
+                ? Optional.of("Simulated services handle payments (--payments.answer) and identity checks")
                 : Optional.empty();
     }
 

@@ -64,7 +64,7 @@ public final class Transfers {
 
     /** The error for a transfer that is not stored, or that the caller may not see. */
     public static Problem unknown(long id) {
-        return Problem.of(ErrorCode.UNKNOWN_TRANSFER, "Transfer " + id + " is not stored here")
+        return Problem.of(ErrorCode.UNKNOWN_TRANSFER, "Transfer " + id + " was not found")
                 .field("id");
     }
 
