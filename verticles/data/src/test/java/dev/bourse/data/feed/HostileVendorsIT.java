@@ -138,7 +138,7 @@ final class HostileVendorsIT {
                             "REJECT 3 unknown_symbol",
                             "REJECT 4 price",
                             "REJECT 5 time",
-                            "ERROR sequence 'x' is not a whole number above 0",
+                            "ERROR sequence 'x' is not a positive integer",
                             "REJECT 6 price_scale",
                             "REJECT 7 symbol");
         }

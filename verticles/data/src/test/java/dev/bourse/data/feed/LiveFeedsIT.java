@@ -198,8 +198,10 @@ final class LiveFeedsIT {
         assertThat(first.statusCode()).isEqualTo(200);
         assertThat(new JsonObject(first.body())).isEqualTo(new JsonObject("""
             {"lines":6,"accepted":2,"repeated":0,"rejected":3,"lastSequence":4,"late":[],"faults":[
-             {"line":2,"reason":"price_range"},{"line":3,"reason":"unknown_symbol"},
-             {"line":6,"reason":"truncated"}]}
+             {"line":2,"reason":"price_range",
+              "detail":"a price is too large, or a bar's open or close is outside its low and high"},
+             {"line":3,"reason":"unknown_symbol","detail":"no instrument has this symbol, and the feed cannot add it"},
+             {"line":6,"reason":"truncated","detail":"the line ends before its JSON object does"}]}
             """));
         assertThat(new JsonObject(again.body()).getInteger("repeated")).isEqualTo(4);
         assertThat(ticks).containsExactly("ABC 1000000 150 10", "ABC 1001000 160 20");
