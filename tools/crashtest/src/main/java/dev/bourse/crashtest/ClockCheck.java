@@ -32,16 +32,16 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
             return refused(test, test.runWithoutFaults(trial, lifetime), reason);
         }
         CrashTest probing = following(test, trial, speed);
-        AtomicReference<ClockEvidence> seen = new AtomicReference<>(ClockEvidence.NONE);
-        TrialResult run = probing.probe(
-                trial,
-                Baseline.unknown(lifetime),
-                millis -> seen.updateAndGet(
-                        before -> before.with(new ClockEvidence.Signed(millis, Clock.SYSTEM.millis()))));
+        Probe probe = Probe.of(probing, trial, lifetime);
+        if (probe.evidence().isInconclusive() && !probe.run().failed()) {
+            // The sandbox is slow to handle its very first request.
+            probe = Probe.of(probing, trial, lifetime);
+        }
+        TrialResult run = probe.run();
         CrashTest following = following(test.after(run), trial, speed);
         // A broker's clients sign nothing. But no request of theirs is refused for its time, and they ask for the
         // clock.
-        Optional<String> objection = Objects.requireNonNull(seen.get())
+        Optional<String> objection = probe.evidence()
                 .objection(speed)
                 .filter(_ -> following.brokerage().isEmpty());
         Trouble trouble = Trouble.of(run, following.rules());
@@ -56,13 +56,26 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
             return new ClockCheck(following, run, objection);
         }
         String ofTrouble = trouble == Trouble.SILENT
-                ? "the bot stopped sending requests on the market clock, so its timers do not follow" + " that clock"
+                ? "the bot stopped sending requests on the market clock, so its timers do not follow that clock"
                 : "on the market clock, "
                         + run.findings().stream()
                                 .map(CrashFinding::phrase)
                                 .findFirst()
                                 .orElse("the bot did not connect");
         return refused(test, plain, objection.orElse(ofTrouble));
+    }
+
+    /** A run on a shifted clock, and what its signatures have shown. */
+    private record Probe(TrialResult run, ClockEvidence evidence) {
+        static Probe of(CrashTest test, Trial trial, Optional<Lifetime> lifetime) {
+            AtomicReference<ClockEvidence> seen = new AtomicReference<>(ClockEvidence.NONE);
+            TrialResult run = test.probe(
+                    trial,
+                    Baseline.unknown(lifetime),
+                    millis -> seen.updateAndGet(
+                            before -> before.with(new ClockEvidence.Signed(millis, Clock.SYSTEM.millis()))));
+            return new Probe(run, Objects.requireNonNull(seen.get()));
+        }
     }
 
     private static CrashTest following(CrashTest test, Trial trial, double speed) {

@@ -61,12 +61,21 @@ public record ClockEvidence(Optional<Signed> first, Optional<Signed> last, boole
                 shifted || ahead > LEAD.toMillis() / 2 || ahead < -LONG_AGO_MILLIS);
     }
 
+    /** Whether all signatures arrived in one short burst, whose delay may have hidden the {@link #LEAD}. */
+    public boolean isInconclusive() {
+        return !shifted && first.isPresent() && spanMillis() < MIN_SPAN_MILLIS;
+    }
+
+    private long spanMillis() {
+        return last.orElseThrow().wallMillis() - first.orElseThrow().wallMillis();
+    }
+
     /** Why the program cannot be taken to follow a clock with this speed, empty if it can. */
     public Optional<String> objection(double speed) {
         if (first.isEmpty() || last.isEmpty()) {
             return Optional.of("the bot sent no signed request, so its clock could not be verified");
         }
-        long span = last.get().wallMillis() - first.get().wallMillis();
+        long span = spanMillis();
         // A program that has asked the server for the time once is shifted too, but not faster.
         boolean slow = speed > 1
                 && span >= MIN_SPAN_MILLIS

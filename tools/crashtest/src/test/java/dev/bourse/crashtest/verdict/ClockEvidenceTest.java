@@ -32,4 +32,16 @@ class ClockEvidenceTest {
     void aProgramThatSignsNothingIsNotTakenToFollow() {
         assertThat(ClockEvidence.NONE.objection(60).orElseThrow()).contains("sent no signed request");
     }
+
+    @Test
+    void oneDelayedRequestDoesNotProveThatAProgramIgnoresTheClock() {
+        ClockEvidence delayed = ClockEvidence.NONE.with(new Signed(NOW + 100, NOW));
+
+        assertThat(delayed.isInconclusive()).isTrue();
+        assertThat(delayed.with(new Signed(NOW + 900, NOW + 150)).isInconclusive())
+                .isFalse();
+        assertThat(delayed.with(new Signed(NOW + 4_990, NOW + 5_000)).isInconclusive())
+                .isFalse();
+        assertThat(ClockEvidence.NONE.isInconclusive()).isFalse();
+    }
 }
