@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Reports by REST, from a real PostgreSQL")
 @ExtendWith(VertxExtension.class)
@@ -227,6 +228,21 @@ class ReportsIT {
                         "reconciliation json",
                         "live/accounts json",
                         "live/turnover json");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "settlement?date=2026-01-05", "customers", "execution", "compliance"})
+    @DisplayName("reports that are documented only as CSV have the same values in JSON")
+    void jsonMatchesCsv(String report) {
+        Answer csv = get(report + (report.contains("?") ? "&" : "?") + "format=csv", token(Role.AUDITOR));
+        List<String> lines = csv.body.toString().lines().toList();
+        List<String> header = List.of(lines.getFirst().split(","));
+
+        assertThat(get(report, token(Role.AUDITOR)).rows().stream().map(JsonObject.class::cast))
+                .isNotEmpty()
+                .allSatisfy(row -> assertThat(row.fieldNames()).isSubsetOf(header))
+                .map(row -> header.stream().map(name -> row.getString(name, "")).collect(Collectors.joining(",")))
+                .containsExactlyElementsOf(lines.subList(1, lines.size()));
     }
 
     @Test
