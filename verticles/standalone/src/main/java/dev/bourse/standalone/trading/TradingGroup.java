@@ -124,6 +124,8 @@ public final class TradingGroup implements Group {
     @Override
     public void checkData(Settings settings) {
         stages(market(settings)).forEach(stage -> stage.checkData(settings));
+        // Progress is already shown while PostgreSQL and Redis start, before this group is deployed.
+        planStartup(market(settings));
     }
 
     @Override
@@ -148,11 +150,11 @@ public final class TradingGroup implements Group {
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        trading = market(settings).trading();
+        planStartup(market(settings));
         analysed = ownNode && RunDefaults.feeds(settings).contains(ExchangeFeed.NAME);
         boolean ownTrades = analysed && RunDefaults.feeds(settings).size() == 1;
         boolean simulated = market(settings).simulated();
-        steps = STEPS.size() + (simulated ? ParticipantsGroup.STEPS : 0);
+
         Future<?> done = node.vertx().executeBlocking(() -> {
             DemoRetention.provide(settings, simulated, ownTrades);
             return null;
@@ -190,6 +192,11 @@ public final class TradingGroup implements Group {
                 started.future().succeeded() && steps > STEPS.size()
                         ? participants.step(STEPS.size())
                         : new StartStep((trading ? STEPS : SERVICE_STEPS).get(number - 1), number, steps));
+    }
+
+    private void planStartup(MarketOptions market) {
+        trading = market.trading();
+        steps = STEPS.size() + (market.simulated() ? ParticipantsGroup.STEPS : 0);
     }
 
     private long firstNeededOutput() {
