@@ -221,7 +221,7 @@ describe('an operator', () => {
 
     await button(row, 'Edit').press('Enter');
     await send(page, { values: 'many' });
-    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('must be a whole number');
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('must be an integer');
     await send(page, { values: '54321' });
     await expect(page.getByRole('dialog')).toBeHidden();
     await expect(row).toContainText('54321');

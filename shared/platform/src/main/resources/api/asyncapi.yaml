@@ -39,7 +39,7 @@ channels:
             id: {$ref: '#/components/schemas/MessageId'}
             token: {type: string, minLength: 1, maxLength: 1024, description: Access token. Not needed with a signature}
             key: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Key}
-            timestamp: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'a whole number: as the header Bourse-Timestamp'}
+            timestamp: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'an integer: as the header Bourse-Timestamp'}
             nonce: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Nonce}
             signature: {type: string, minLength: 1, maxLength: 128, description: As the header Bourse-Signature}
         examples:
@@ -53,7 +53,7 @@ channels:
           properties:
             type: {type: string, enum: [subscribe]}
             id: {$ref: '#/components/schemas/MessageId'}
-            after: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'a whole number: the sequence of the last event that you have'}
+            after: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'an integer: the sequence of the last event that you have'}
             timeline: {type: integer, format: int64, minimum: 1, maximum: 500, description: 'The timeline in the answer to your last subscription. With it, a sequence that a restore has lost is refused'}
             account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: Only this account of your firm}
             balances: {type: boolean, description: Also sends each change of a balance}
@@ -279,7 +279,7 @@ channels:
     title: The feed of the page
     description: >-
       The event bus bridge of Vert.x, which SockJS also carries at /eventbus. It is made for the page of Bourse and changes with it, so
-      programs should use the channel analysis. Prices and sizes are whole numbers with the decimals of their instrument, and times are
+      programs should use the channel analysis. Prices and sizes are integers with the decimals of their instrument, and times are
       milliseconds since 1970 UTC. The page registers an address, sends its view, and then gets 1 to 10 frames a second.
     messages:
       register:

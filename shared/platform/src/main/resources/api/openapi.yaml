@@ -4581,13 +4581,13 @@ components:
       type: string
       pattern: '^[ -~]{1,36}$'
     Whole:
-      description: a whole number, 0 or more
+      description: a non-negative integer
       type: integer
       format: int64
       x-also: string
       minimum: 0
     PositiveWhole:
-      description: a whole number above 0
+      description: a positive integer
       type: integer
       format: int64
       x-also: string
@@ -4598,7 +4598,7 @@ components:
       x-also: number
       pattern: '^\d{1,20}(\.\d{1,20})?$'
     WholeLimit:
-      description: a whole number, 0 to allow nothing, or null for no limit
+      description: an integer, 0 to allow nothing, or null for no limit
       type: [integer, 'null']
       format: int64
       x-also: string
@@ -4609,7 +4609,7 @@ components:
       x-also: number
       pattern: '^[1-9]\d{0,18}$'
     Cursor:
-      description: the cursor returned as next by the previous page, or a whole number
+      description: the cursor returned as next by the previous page, or an integer
       type: string
       x-also: number
       pattern: '^\d{1,18}$'
@@ -5488,10 +5488,10 @@ components:
       type: object
       additionalProperties: false
       properties:
-        initialBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 10000: initial margin of a long position in basis points'}
-        maintenanceBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 10000: maintenance margin of a long position in basis points'}
-        shortInitialBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 100000: initial margin of a short position in basis points'}
-        shortMaintenanceBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 100000: maintenance margin of a short position in basis points'}
+        initialBps: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 10000: initial margin of a long position in basis points'}
+        maintenanceBps: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 10000: maintenance margin of a long position in basis points'}
+        shortInitialBps: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 100000: initial margin of a short position in basis points'}
+        shortMaintenanceBps: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 100000: maintenance margin of a short position in basis points'}
         minimumPerShare: {type: string, x-also: number, pattern: '^\d{1,20}(\.\d{1,20})?$', description: 'a decimal number: least margin of a share that is owed, in the quote asset'}
       examples: [{initialBps: 5000, maintenanceBps: 2500}]
     MarginTermsSet:
@@ -5732,7 +5732,7 @@ components:
         country: {type: string, pattern: '^[A-Z]{2}$', description: 'a country code of two capital letters, such as CH'}
         expires: {type: string, pattern: '^\d{4}-\d{2}-\d{2}$', description: a date such as 2030-01-31}
         fileName: {type: string, minLength: 1, maxLength: 200}
-        bytes: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: size of the file in bytes'}
+        bytes: {$ref: '#/components/schemas/PositiveWhole', description: 'a positive integer: size of the file in bytes'}
         sha256: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest of the file as 64 lowercase hexadecimal digits}
     DocumentUpload:
       type: object
@@ -5879,7 +5879,7 @@ components:
       additionalProperties: false
       required: [account, asset, amount, reference]
       properties:
-        account: {$ref: '#/components/schemas/Whole', description: 'a whole number: the account number, or 0 for what the exchange lends'}
+        account: {$ref: '#/components/schemas/Whole', description: 'an integer: the account number, or 0 for what the exchange lends'}
         asset: {type: string, minLength: 1, maxLength: 16, description: Asset symbol}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
         reference: {$ref: '#/components/schemas/OwnId'}
@@ -6165,7 +6165,7 @@ components:
       properties:
         action: {type: string, enum: [open, close, extend, holiday]}
         reason: {type: string, minLength: 1, maxLength: 80, description: ASCII text for the records of the exchange}
-        seconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 86400, only for extend'}
+        seconds: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 86400, only for extend'}
         date: {type: string, minLength: 10, maxLength: 10, description: 'Date such as 2026-12-24, only for holiday'}
       examples: [{action: extend, seconds: 1800, reason: late start}]
     ConfigurationInForce:
@@ -6466,12 +6466,12 @@ components:
       type: object
       additionalProperties: false
       properties:
-        maxOpenOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number, 0 to allow nothing, or null for the general maximum'}
-        maxOrdersPerSecond: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: new and changed orders in a second'}
-        maxOrderLots: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: quantity of an order in lots'}
-        maxOrderUnits: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: value of an order in smallest units'}
-        maxPositionLots: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: owned lots and open buy orders'}
-        maxDayLots: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: traded and open lots in a day'}
+        maxOpenOrders: {$ref: '#/components/schemas/WholeLimit', description: 'an integer, 0 to allow nothing, or null for the general maximum'}
+        maxOrdersPerSecond: {$ref: '#/components/schemas/WholeLimit', description: 'an integer or null: new and changed orders in a second'}
+        maxOrderLots: {$ref: '#/components/schemas/WholeLimit', description: 'an integer or null: quantity of an order in lots'}
+        maxOrderUnits: {$ref: '#/components/schemas/WholeLimit', description: 'an integer or null: value of an order in smallest units'}
+        maxPositionLots: {$ref: '#/components/schemas/WholeLimit', description: 'an integer or null: owned lots and open buy orders'}
+        maxDayLots: {$ref: '#/components/schemas/WholeLimit', description: 'an integer or null: traded and open lots in a day'}
       examples: [{maxPositionLots: 20}]
     AccountLimitsSet:
       type: object
@@ -6600,14 +6600,14 @@ components:
       additionalProperties: false
       properties:
         minOrderValue: {$ref: '#/components/schemas/Limit', description: 'a decimal number or null: smallest value of an order in the quote asset'}
-        maxIcebergParts: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 1000: parts of an iceberg order'}
-        maxTrailingStops: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 1000: trailing stops of an account'}
-        maxTrades: {$ref: '#/components/schemas/Whole', description: 'a whole number from 10 to 100000: trades of a command'}
-        maxRoundOrders: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 10000: orders that share an incoming order'}
-        maxOpenOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open orders of an account, of which a one-cancels-other order counts as two'}
-        maxStopOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open stop and one-cancels-other orders of an account'}
-        maxOcoOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open one-cancels-other orders of an account'}
-        maxIcebergOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open iceberg orders of an account'}
+        maxIcebergParts: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 1000: parts of an iceberg order'}
+        maxTrailingStops: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 1000: trailing stops of an account'}
+        maxTrades: {$ref: '#/components/schemas/Whole', description: 'an integer from 10 to 100000: trades of a command'}
+        maxRoundOrders: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 10000: orders that share an incoming order'}
+        maxOpenOrders: {$ref: '#/components/schemas/WholeLimit', description: 'an integer from 1 to 1000000 or null: open orders of an account, of which a one-cancels-other order counts as two'}
+        maxStopOrders: {$ref: '#/components/schemas/WholeLimit', description: 'an integer from 1 to 1000000 or null: open stop and one-cancels-other orders of an account'}
+        maxOcoOrders: {$ref: '#/components/schemas/WholeLimit', description: 'an integer from 1 to 1000000 or null: open one-cancels-other orders of an account'}
+        maxIcebergOrders: {$ref: '#/components/schemas/WholeLimit', description: 'an integer from 1 to 1000000 or null: open iceberg orders of an account'}
         exemptMarketOrders: {type: boolean, description: 'true or false: whether market orders may be worth less than minOrderValue'}
         queueOrders: {type: boolean, description: 'true or false: whether orders wait for the next auction while the instrument is closed or halted'}
       examples: [{minOrderValue: '5', maxIcebergParts: 20}]
@@ -6667,11 +6667,11 @@ components:
       type: object
       additionalProperties: false
       properties:
-        auctionSeconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 3600: length of a volatility auction'}
-        extensionSeconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 3600: time by which a far price extends an auction'}
-        reopeningSeconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 3600: length of the auction after a halt, 0 for none'}
-        randomEndSeconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 300: longest random delay of the end of an auction'}
-        calmSeconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 86400: time after a volatility auction in which the band starts no other'}
+        auctionSeconds: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 3600: length of a volatility auction'}
+        extensionSeconds: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 3600: time by which a far price extends an auction'}
+        reopeningSeconds: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 3600: length of the auction after a halt, 0 for none'}
+        randomEndSeconds: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 300: longest random delay of the end of an auction'}
+        calmSeconds: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 86400: time after a volatility auction in which the band starts no other'}
       examples: [{reopeningSeconds: 300}]
     DurationsSet:
       type: object
@@ -6696,11 +6696,11 @@ components:
       type: object
       additionalProperties: false
       properties:
-        level1Bps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 10000: fall of the index in basis points that halts the market for a while'}
-        level2Bps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 10000: fall that halts it once more'}
-        level3Bps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 10000: fall that halts it for the rest of the day'}
-        haltSeconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 86400: length of the halts of levels 1 and 2'}
-        cutoffSeconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 86400: time before the close from which only level 3 halts'}
+        level1Bps: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 10000: fall of the index in basis points that halts the market for a while'}
+        level2Bps: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 10000: fall that halts it once more'}
+        level3Bps: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 10000: fall that halts it for the rest of the day'}
+        haltSeconds: {$ref: '#/components/schemas/Whole', description: 'an integer from 1 to 86400: length of the halts of levels 1 and 2'}
+        cutoffSeconds: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 86400: time before the close from which only level 3 halts'}
       examples: [{level1Bps: 500}]
     BreakerRulesSet:
       type: object
@@ -6725,7 +6725,7 @@ components:
       additionalProperties: false
       required: [weight]
       properties:
-        weight: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 1000000: 0 removes the instrument from the index'}
+        weight: {$ref: '#/components/schemas/Whole', description: 'an integer from 0 to 1000000: 0 removes the instrument from the index'}
       examples: [{weight: 3}]
     IndexWeightSet:
       type: object
@@ -6830,8 +6830,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        bandBps: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 10000, or null for no price band'}
-        collarBps: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 10000, or null for no collar'}
+        bandBps: {$ref: '#/components/schemas/WholeLimit', description: 'an integer from 1 to 10000, or null for no price band'}
+        collarBps: {$ref: '#/components/schemas/WholeLimit', description: 'an integer from 1 to 10000, or null for no collar'}
         referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: centre of the price band'}
       examples: [{bandBps: 2000, collarBps: 500}]
     PriceBandSet:
@@ -6931,13 +6931,13 @@ components:
       type: object
       additionalProperties: false
       properties:
-        orders: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: open orders'}
-        ordersPerSide: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: open orders on a side of an instrument'}
-        ordersPerAccount: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: open orders of an account'}
-        accounts: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: accounts, including closed ones that ever had a balance'}
-        holdings: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: further assets of all accounts'}
-        idsPerSecond: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: new client order ids in a second'}
-        idSeconds: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number from 1 to 60: seconds for which each client order id is remembered'}
+        orders: {$ref: '#/components/schemas/PositiveWhole', description: 'a positive integer: open orders'}
+        ordersPerSide: {$ref: '#/components/schemas/PositiveWhole', description: 'a positive integer: open orders on a side of an instrument'}
+        ordersPerAccount: {$ref: '#/components/schemas/PositiveWhole', description: 'a positive integer: open orders of an account'}
+        accounts: {$ref: '#/components/schemas/PositiveWhole', description: 'a positive integer: accounts, including closed ones that ever had a balance'}
+        holdings: {$ref: '#/components/schemas/PositiveWhole', description: 'a positive integer: further assets of all accounts'}
+        idsPerSecond: {$ref: '#/components/schemas/PositiveWhole', description: 'a positive integer: new client order ids in a second'}
+        idSeconds: {$ref: '#/components/schemas/PositiveWhole', description: 'an integer from 1 to 60: seconds for which each client order id is remembered'}
       examples: [{ordersPerAccount: 5000, accounts: 200000}]
     CapacitiesSet:
       type: object

@@ -198,7 +198,7 @@ public record CrashTest(
             }
             if (run.failed()) {
                 progress.accept(
-                        "Seed " + seen.seed() + " has a finding. Reproducing it with as few faults as possible.");
+                        "Seed " + seen.seed() + " found a possible bug. Reproducing it with the fewest faults.");
             } else {
                 passed.add(run.trial().faults());
             }

@@ -170,7 +170,7 @@ class BridgeIT {
         JsonObject rows = JsonObject.of("id", 1, "sort", "symbol", "offset", 0, "limit", 201);
         browser.request("view", new JsonObject().put("windows", JsonArray.of(rows)), "a");
         assertThat(browser.reply("a").getString("message"))
-                .isEqualTo("limit must be a whole number from 0 to 200, but is '201'");
+                .isEqualTo("limit must be an integer from 0 to 200, but is '201'");
         browser.request(
                 "view",
                 new JsonObject()

@@ -115,7 +115,7 @@ final class CodedColumns {
         try {
             return Integer.parseInt(lowerCase(row, ColumnRole.CHANGE_MASK));
         } catch (NumberFormatException invalid) {
-            throw unknown(row, ColumnRole.CHANGE_MASK, "a whole number");
+            throw unknown(row, ColumnRole.CHANGE_MASK, "an integer");
         }
     }
 

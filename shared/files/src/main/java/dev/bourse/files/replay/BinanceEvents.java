@@ -132,7 +132,7 @@ final class BinanceEvents {
             return JsonValue.of(ExactJson.read(Buffer.buffer(line.substring(begin))));
         } catch (Problem malformed) {
             throw new IllegalArgumentException(
-                    String.valueOf(malformed.getMessage()).replaceFirst("^.*?cannot be read: ", ""), malformed);
+                    String.valueOf(malformed.getMessage()).replaceFirst("^.*?Invalid JSON", "invalid JSON"), malformed);
         }
     }
 

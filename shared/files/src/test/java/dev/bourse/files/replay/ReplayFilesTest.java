@@ -183,7 +183,7 @@ class ReplayFilesTest {
         String again = "{\"lastUpdateId\":20,\"bids\":[[\"98\",\"6\"]],\"asks\":[[\"101\",\"7\"]]}";
 
         assertRefused(file("gap", gap), ", line 3: the updates 13 to 19 are missing, and no order book snapshot");
-        assertRefused(file("cut", gap + "{\"e\":\"tra"), ", line 4: it is not JSON");
+        assertRefused(file("cut", gap + "{\"e\":\"tra"), ", line 4: invalid JSON");
         assertThat(events(file("mended", gap + again))).endsWith("#3 ask 7 at 101 last", "#1 bid 0 at 99 kept");
     }
 

@@ -101,7 +101,7 @@ public final class Settings {
                 fallback,
                 false,
                 text -> within(Long.parseLong(text.replace("_", "")), min, max),
-                "a whole number from " + min + " to " + max);
+                "an integer from " + min + " to " + max);
     }
 
     /** {@code true} or {@code false}. */

@@ -39,15 +39,15 @@ public final class ExactJson {
     public static Map<String, @Nullable Object> read(Buffer buffer) {
         try (JsonParser parser = FACTORY.createParser(buffer.getBytes())) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw malformed("it is not a JSON object");
+                throw malformed("expected an object");
             }
             Map<String, @Nullable Object> fields = object(parser);
             if (parser.nextToken() != null) {
-                throw malformed("there is text after the JSON object");
+                throw malformed("unexpected text after the object");
             }
             return fields;
         } catch (IOException failure) {
-            throw malformed("it is not JSON: " + firstLine(String.valueOf(failure.getMessage())));
+            throw malformed(firstLine(String.valueOf(failure.getMessage())));
         }
     }
 
@@ -57,7 +57,7 @@ public final class ExactJson {
             parser.nextToken();
             return value(parser);
         } catch (IOException failure) {
-            throw malformed("it is not JSON: " + firstLine(String.valueOf(failure.getMessage())));
+            throw malformed(firstLine(String.valueOf(failure.getMessage())));
         }
     }
 
@@ -95,7 +95,7 @@ public final class ExactJson {
     }
 
     private static RuntimeException malformed(String reason) {
-        return Problem.of(ErrorCode.MALFORMED_BODY, "The body cannot be read: " + reason);
+        return Problem.of(ErrorCode.MALFORMED_BODY, "Invalid JSON: " + reason);
     }
 
     private static String firstLine(String message) {

@@ -253,12 +253,21 @@ public final class Schema {
         if (also.equals("number") && description != null) {
             return description;
         }
-        String kind = types.contains("number") ? "a number" : "a whole number";
-        String from = above != null ? ", above " + above : minimum != null ? ", at least " + minimum : "";
-        String range = from + (maximum == null ? "" : ", at most " + maximum);
+        String kind = types.contains("number") ? "a number" : "an integer";
+        String range = bounds();
         return also.equals(DATE_TIME)
                 ? "a time such as 2026-03-02T14:30:00Z, or whole microseconds since 1970 UTC" + range
                 : kind + range;
+    }
+
+    private String bounds() {
+        if (above != null) {
+            return " greater than " + above + (maximum == null ? "" : " and at most " + maximum);
+        }
+        if (minimum == null) {
+            return maximum == null ? "" : " up to " + maximum;
+        }
+        return maximum == null ? ", " + minimum + " or more" : " from " + minimum + " to " + maximum;
     }
 
     private Problem typeFault(String field, @Nullable Object value) {

@@ -108,9 +108,9 @@ public final class Field {
                 return number;
             }
         } catch (ArithmeticException notWhole) {
-            throw invalid("a whole number from " + min + " to " + max);
+            throw invalid("an integer from " + min + " to " + max);
         }
-        throw invalid("a whole number from " + min + " to " + max);
+        throw invalid("an integer from " + min + " to " + max);
     }
 
     /** A whole number, or {@code fallback} if the field is absent. */
@@ -252,7 +252,7 @@ public final class Field {
                             .whole(min, max))
                     .toList();
         }
-        throw invalid("a list of whole numbers");
+        throw invalid("a list of integers");
     }
 
     /** As {@link #texts(int)}, with the maximum size from the contract. */

@@ -47,7 +47,7 @@ class LiveSettingsTest {
         settings.follow(read -> read.text("log.level", "info"), levels::add);
 
         assertThat(settings.live().apply(Map.of(RATE, "-1", "log.level", "debug")))
-                .containsExactly("participants.rate: must be a whole number from 0 to 1000,"
+                .containsExactly("participants.rate: must be an integer from 0 to 1000,"
                         + " but is '-1' (configuration in Redis)");
         assertThat(rates).isEmpty();
         assertThat(levels).isEmpty();
@@ -136,8 +136,7 @@ class LiveSettingsTest {
         SettingsReview valid = live.review(Map.of(RATE, "300"), Set.of(RATE), LiveSettingsTest::rate);
 
         assertThat(invalid.faults())
-                .containsExactly(
-                        RATE + ": must be a whole number from 0 to 1000, but is 'none' (configuration in Redis)");
+                .containsExactly(RATE + ": must be an integer from 0 to 1000, but is 'none' (configuration in Redis)");
         assertThat(valid.faults()).isEmpty();
         assertThat(valid.overridden()).containsOnlyKeys(RATE);
     }

@@ -86,8 +86,8 @@ class SettingsTest {
 
         assertThat(settings.faults())
                 .containsExactly(
-                        "a.int: must be a whole number from 1 to 10, but is '11' (--a.int)",
-                        "a.text: must be a whole number from 1 to 10, but is 'ten' (--a.text)",
+                        "a.int: must be an integer from 1 to 10, but is '11' (--a.int)",
+                        "a.text: must be an integer from 1 to 10, but is 'ten' (--a.text)",
                         "a.wait: must be a duration from 0ms to 2m with a unit (ms, s, m, h, d), but is '5' (--a.wait)",
                         "a.colour: must be one of dark-red, blue, but is 'green' (--a.colour)",
                         "a.address: must be host:port with a port from 0 to 65535," + " but is 'nowhere' (--a.address)",

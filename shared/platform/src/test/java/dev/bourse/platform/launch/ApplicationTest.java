@@ -32,7 +32,7 @@ class ApplicationTest {
         assertThat(lines(err))
                 .containsExactly(
                         "bourse: 'extra' is not an option, options look like --web.port=8080",
-                        "bourse: cluster.partitions: must be a whole number from 1 to 4096,"
+                        "bourse: cluster.partitions: must be an integer from 1 to 4096,"
                                 + " but is '0' (--cluster.partitions)",
                         "bourse: --state.sise is not known, did you mean --state.size?");
     }
@@ -45,8 +45,8 @@ class ApplicationTest {
                 .containsSequence(
                         "--cluster.backups=1",
                         "    Number of backup copies of the cluster's data, each in a different process.",
-                        "    allowed: a whole number from 0 to 6")
-                .containsSequence("--state.size=10", "    allowed: a whole number from 1 to 100")
+                        "    allowed: an integer from 0 to 6")
+                .containsSequence("--state.size=10", "    allowed: an integer from 1 to 100")
                 .contains("--management.token=");
     }
 

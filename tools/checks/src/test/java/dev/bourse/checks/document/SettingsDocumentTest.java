@@ -68,7 +68,7 @@ class SettingsDocumentTest {
     /** A number, a time or a choice can name nothing. Free text can, so somebody must have looked at each. */
     @Test
     void noSharedSettingCanNameAFileAProgramAnAddressOrASecret() {
-        assertThat(shared().filter(setting -> !setting.allowed().matches("(a whole number|a duration|one of) .*"))
+        assertThat(shared().filter(setting -> !setting.allowed().matches("(an integer|a duration|one of) .*"))
                         .map(Setting::key))
                 .containsExactly(
                         "classification.engines",
@@ -182,7 +182,7 @@ class SettingsDocumentTest {
     /** The allowed values, without the parts that the document explains once for all settings. */
     private static String allowed(Setting setting) {
         return setting.allowed()
-                .replace("a whole number from ", "")
+                .replace("an integer from ", "")
                 .replace("a duration from ", "")
                 .replace("a comma-separated list", "a list")
                 .replace("any string", "text")

@@ -84,7 +84,7 @@ public final class InputReport implements ReadListener, AutoCloseable {
         rejects.close();
         out.printf(
                 Locale.ROOT,
-                "rows      %,d read, %,d accepted, %,d of other kinds, %,d rejected%n",
+                "rows      %,d read, %,d accepted, %,d skipped, %,d rejected%n",
                 report.records(),
                 report.accepted(),
                 report.records() - report.accepted() - report.rejections(),

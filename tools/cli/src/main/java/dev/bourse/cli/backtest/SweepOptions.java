@@ -113,7 +113,7 @@ final class SweepOptions {
         if (!values.stream()
                 .allMatch(value -> value.matches("-?\\d{1,19}")
                         && new BigDecimal(value).toBigInteger().bitLength() < Long.SIZE)) {
-            throw refused("--seeds", text, "a list or a range of whole numbers, such as 3,7 or 1..100");
+            throw refused("--seeds", text, "a list or a range of integers, such as 3,7 or 1..100");
         }
         return values.stream().map(Long::valueOf).distinct().toList();
     }

@@ -73,7 +73,7 @@ public final class RunCommand implements Callable<Integer>, RunsGroups {
     @Option(
             names = "--speed",
             paramLabel = "FACTOR",
-            description = "Simulation or replay speed, from 0.01 to 1000 (default: 1).")
+            description = "Simulation or replay speed, from 0.01 to 1000, or 0 to pause (default: 1).")
     private @Nullable BigDecimal speed;
 
     @Unmatched

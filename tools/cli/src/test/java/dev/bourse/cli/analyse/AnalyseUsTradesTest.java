@@ -96,7 +96,7 @@ class AnalyseUsTradesTest {
         assertThat(analyse("rows"))
                 .contains(String.format(
                         Locale.ROOT,
-                        "%,d read, %,d accepted, 1 of other kinds, 0 rejected",
+                        "%,d read, %,d accepted, 1 skipped, 0 rejected",
                         trades.size() + 1,
                         trades.size()));
     }

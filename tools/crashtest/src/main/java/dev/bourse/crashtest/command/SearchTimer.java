@@ -78,7 +78,7 @@ final class SearchTimer implements AutoCloseable {
                 ? ""
                 : ", about "
                         + format(elapsed().minus(searchStart).dividedBy(done).multipliedBy(seeds - done))
-                        + " needed for the rest";
+                        + " remaining";
         String left = budget.map(limit -> ", " + format(limit.minus(elapsed())) + " left in the budget")
                 .orElse("");
         out.accept("Progress after " + format(elapsed()) + ": " + stage + estimate + left + ".");

@@ -66,7 +66,7 @@ record SearchCoverage(SearchAgenda agenda, SearchCheckpoint reached, List<SeedRe
         plan.leftOut().keySet().stream()
                 .filter(kind -> !reached.met().contains(kind.wireName()))
                 .collect(Collectors.groupingBy(plan.leftOut()::get, TreeMap::new, Collectors.toList()))
-                .forEach((reason, kinds) -> lines.add("Not tried, because " + reason + ": " + names(kinds) + "."));
+                .forEach((reason, kinds) -> lines.add("Skipped because " + reason + ": " + names(kinds) + "."));
         return lines;
     }
 
@@ -76,18 +76,17 @@ record SearchCoverage(SearchAgenda agenda, SearchCheckpoint reached, List<SeedRe
                 .filter(step -> !reached.done().containsKey(step.name()))
                 .count();
         if (left > 0) {
-            lines.add(
-                    "Not reached: " + left + " of the " + (left + reached.done().size()) + " planned seeds.");
+            lines.add("Not run: " + left + " of the " + (left + reached.done().size()) + " planned seeds.");
         }
         if (!reached.untried().isEmpty()) {
-            lines.add("Never tried: " + String.join(", ", reached.untried()) + ".");
+            lines.add("Faults not yet injected: " + String.join(", ", reached.untried()) + ".");
         }
         Set<FaultKind> partly = reached.pending().stream()
                 .map(step -> step.faults().getLast().kind())
                 .filter(kind -> reached.met().contains(kind.wireName()))
                 .collect(Collectors.toSet());
         if (!partly.isEmpty()) {
-            lines.add("Not tried at every action: " + names(partly) + ".");
+            lines.add("Faults injected at only some actions: " + names(partly) + ".");
         }
         return lines;
     }

@@ -101,8 +101,8 @@ class CrashReportTest {
                 .contains(
                         "Covered: 1 of " + agenda.plan().singles().size() + " single faults",
                         "Planned but not triggered: refusal at market buy.",
-                        "Not reached: " + (agenda.plan().size() - 2),
-                        "Never tried: ",
+                        "Not run: " + (agenda.plan().size() - 2),
+                        "Faults not yet injected: ",
                         "saves no state to recover: kill, restart.");
         assertThat(report.exitCode()).isEqualTo(CrashReport.INCOMPLETE);
         assertThat(suite(report).getAttribute("errors")).isEqualTo("1");

@@ -148,7 +148,7 @@ public final class AlpacaFields {
     public int whole(String name, int fallback, int min, int max) {
         return read(
                         name,
-                        "a whole number from " + min + " to " + max,
+                        "an integer from " + min + " to " + max,
                         value -> number(value)
                                 .filter(number -> number.scale() <= 0
                                         && number.compareTo(BigDecimal.valueOf(min)) >= 0

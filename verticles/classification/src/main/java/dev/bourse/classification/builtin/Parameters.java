@@ -17,7 +17,7 @@ final class Parameters {
             // Falls through to the exception below.
         }
         throw new IllegalArgumentException(
-                name + " must be a whole number from " + min + " to " + max + ", but is '" + text + "'");
+                name + " must be an integer from " + min + " to " + max + ", but is '" + text + "'");
     }
 
     /** A decimal number in 1/10,000. */

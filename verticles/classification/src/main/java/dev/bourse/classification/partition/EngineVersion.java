@@ -44,6 +44,7 @@ public record EngineVersion(
     /** The version as people see it, with the first digits of its checksum. */
     @Override
     public String toString() {
-        return engine + " version " + name + " (" + sha256.substring(0, Math.min(8, sha256.length())) + ")";
+        String checksum = sha256.substring(0, Math.min(8, sha256.length()));
+        return engine + " version " + name + (name.startsWith(checksum) ? "" : " (" + checksum + ")");
     }
 }

@@ -148,7 +148,7 @@ public final class EngineCommand implements Runnable {
     }
 
     private void printStored(EngineVersion version) {
-        out().println(version + " is stored. './bourse engine list' shows where it runs");
+        out().println("Stored " + version + ". Run './bourse engine list' to check the rollout");
     }
 
     private void store(Connection connection, String id, Path file) throws IOException {
@@ -163,9 +163,9 @@ public final class EngineCommand implements Runnable {
                             Clock.SYSTEM.millis(),
                             stored -> {
                                 long now = 10 * (10 * stored / version.bytes());
-                                if (now > percent[0]) {
+                                if (now > percent[0] && stored < version.bytes()) {
                                     percent[0] = now;
-                                    out().println(now + " % of " + size(version) + " stored");
+                                    out().println("Uploaded " + now + " % of " + size(version));
                                 }
                             }));
             printStored(version);

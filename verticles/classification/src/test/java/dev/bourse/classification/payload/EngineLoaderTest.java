@@ -68,11 +68,11 @@ class EngineLoaderTest {
             delimiter = '|',
             value = {
                 "lookback|line 1 has no value",
-                "lookback 1|lookback must be a whole number from 2 to 10000, but is '1'",
+                "lookback 1|lookback must be an integer from 2 to 10000, but is '1'",
                 "depth 5|line 1 has unknown parameter 'depth', expected one of",
                 "symbol AAPL lookback|line 1 has 'lookback', expected name=value",
                 "symbol AAPL|line 1 is not 'symbol NAME name=value ...'",
-                "symbol AAPL lookback=x|lookback must be a whole number from 2 to 10000, but is 'x'"
+                "symbol AAPL lookback=x|lookback must be an integer from 2 to 10000, but is 'x'"
             })
     void anInvalidLineIsRejectedWithItsNumberAndWhatIsAllowed(String line, String message) {
         assertThatThrownBy(() -> LOADER.load(List.of("range"), text(line, Optional.empty())))

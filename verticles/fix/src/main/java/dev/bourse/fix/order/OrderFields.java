@@ -371,7 +371,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     private Tag sentTag(OrderField field) {
         if (field == OrderField.EXPIRE_TIME && has(ExpireDate.FIELD)) {
             if (has(ExpireTime.FIELD)) {
-                throw invalid("ExpireDate", ExpireDate.FIELD, "absent if ExpireTime(126) is given");
+                throw invalid("ExpireDate", ExpireDate.FIELD, "omitted if ExpireTime(126) is given");
             }
             return new Tag("ExpireDate", ExpireDate.FIELD);
         }
@@ -574,7 +574,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             throw session.invalid("TradingSessionSubID", TradingSessionSubID.FIELD, "8 (auction)");
         }
         if (has(OrderCodes.TIME_IN_FORCE) && !is(OrderCodes.TIME_IN_FORCE, OrderCodes.of(TimeInForce.DAY))) {
-            throw invalid("TimeInForce", OrderCodes.TIME_IN_FORCE, "0 or absent with a trading session");
+            throw invalid("TimeInForce", OrderCodes.TIME_IN_FORCE, "0 or omitted with a trading session");
         }
     }
 

@@ -108,7 +108,7 @@ public final class OrderMessages {
             throw list.invalid("TotNoOrders", TotNoOrders.FIELD, "equal to NoOrders (a list is one message)");
         }
         if (list.has(ContingencyType.FIELD)) {
-            throw list.invalid("ContingencyType", ContingencyType.FIELD, "absent in a list of independent orders");
+            throw list.invalid("ContingencyType", ContingencyType.FIELD, "omitted in a list of independent orders");
         }
         list.refuseOthers(MsgType.ORDER_LIST);
         client.admit(Call.ORDER_BATCH, entries.size());
@@ -294,7 +294,7 @@ public final class OrderMessages {
             return Sides.BOTH;
         }
         if (later) {
-            throw fields.invalid("Side", OrderCodes.SIDE, "absent with CancelAfter");
+            throw fields.invalid("Side", OrderCodes.SIDE, "omitted with CancelAfter");
         }
         return switch (fields.text(OrderCodes.SIDE)) {
             case "1" -> Sides.BUY;

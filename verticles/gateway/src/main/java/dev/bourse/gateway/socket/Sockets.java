@@ -136,7 +136,7 @@ public final class Sockets implements SocketServer.Service<Client> {
     private Reply logIn(Client client, Fields message) {
         long now = clock.millis();
         if (message.has("token") && message.has("key")) {
-            throw message.get("key").invalid("absent if a token is given");
+            throw message.get("key").invalid("omitted if a token is given");
         }
         Principal principal = rateLimiter.logIn(client.address(), () -> authenticate(client, message, now));
         long expires = message.has("token")

@@ -87,7 +87,7 @@ public final class MarketDataApi {
                             "Historical order books are only available by"
                                     + " price level, at /v1/marketdata/orderBook/L2")
                     .field(query.request().text(Parameters.START_TIME).isPresent() ? "startTime" : "endTime")
-                    .allowed("absent");
+                    .allowed("omitted");
         }
         return history.orders(snapshot.definition(), query.depth());
     }

@@ -37,7 +37,7 @@ public record FaultScript(List<Fault> faults) {
                 return ofSeed(Long.parseLong(String.valueOf(fields.get("seed"))));
             } catch (NumberFormatException malformed) {
                 throw new ScriptItem("faults", fields)
-                        .invalid("seed", "a whole number")
+                        .invalid("seed", "an integer")
                         .field("seed");
             }
         }

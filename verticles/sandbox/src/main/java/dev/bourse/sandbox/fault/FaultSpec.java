@@ -98,7 +98,7 @@ public final class FaultSpec {
         return this;
     }
 
-    /** Excludes bots from the search, with a reason that completes "Not tried, because". */
+    /** Excludes bots from the search, with a reason that completes "Skipped because". */
     public FaultSpec skippedIf(Predicate<ProgramProfile> unsuitable, String reason) {
         obstacle = program -> Optional.of(reason).filter(_ -> unsuitable.test(program));
         return this;

@@ -60,7 +60,7 @@ record ScriptItem(String path, Map<?, ?> fields) {
 
     /** A number in a range. A range with both signs does not include 0. */
     int whole(String name, int min, int max) {
-        String allowed = "a whole number from " + min + " to " + max + (min < 0 ? " other than 0" : "");
+        String allowed = "an integer from " + min + " to " + max + (min < 0 ? " other than 0" : "");
         int value = Integer.parseInt(text(name, "-?\\d{1,9}", allowed));
         if ((value == 0 && min < 0) || value < min || value > max) {
             throw invalid(name, allowed);

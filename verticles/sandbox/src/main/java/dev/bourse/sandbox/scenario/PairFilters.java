@@ -120,10 +120,10 @@ public record PairFilters(Map<String, JsonObject> byType) {
             return fields.text(name, "true|false", "true or false").map(Boolean::valueOf);
         }
         if (name.equals("avgPriceMins")) {
-            return fields.text(name, "[1-5]?\\d", "a whole number from 0 to 59").map(Integer::valueOf);
+            return fields.text(name, "[1-5]?\\d", "an integer from 0 to 59").map(Integer::valueOf);
         }
         if (name.equals("limit") || name.startsWith("maxNum") || name.endsWith("Delta")) {
-            return fields.text(name, "[1-9]\\d{0,5}", "a whole number from 1 to 999999")
+            return fields.text(name, "[1-9]\\d{0,5}", "an integer from 1 to 999999")
                     .map(Integer::valueOf);
         }
         return fields.text(name, "\\d{1,20}(\\.\\d{1,20})?", "a number such as 5 or 0.001");

@@ -58,10 +58,10 @@ class FaultScriptTest {
             {}                                 | script[0].fault must be one of
             7                                  | script[0] must be an object with the field fault, but is '7'
             {'fault':'halt','on':'fill'}       | script[0].on must be one of order,
-            {'fault':'halt','nth':null}        | script[0].nth must be a whole number from 1
+            {'fault':'halt','nth':null}        | script[0].nth must be an integer from 1
             {'fault':'halt','duration':'2h'}   | script[0].duration must be a duration
             {'fault':'refusal','pieces':3} | script[0].pieces is not a field of refusal, expected one of fault, nth, on
-            {'fault':'price-jump','percent':0} | script[0].percent must be a whole number from -50
+            {'fault':'price-jump','percent':0} | script[0].percent must be an integer from -50
             """)
     void aWrongFieldIsRefusedByName(String item, String message) {
         assertThatThrownBy(() -> read("[" + item + "]"))

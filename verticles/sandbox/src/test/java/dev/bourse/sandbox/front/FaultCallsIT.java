@@ -93,7 +93,7 @@ class FaultCallsIT {
         assertThat(control("POST", "", "{'trader':'bob','script':[{'fault':null}]}"))
                 .contains("400", "script[0].fault");
         assertThatThrownBy(() -> SandboxScenario.parse("file", "traders: [{name: bob, faults: {seed: x}}]"))
-                .hasMessageContaining("faults.seed must be a whole number, but is 'x'");
+                .hasMessageContaining("faults.seed must be an integer, but is 'x'");
     }
 
     private static String control(String method, String query, String body) {

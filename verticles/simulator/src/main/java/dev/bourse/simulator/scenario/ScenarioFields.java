@@ -131,7 +131,7 @@ public final class ScenarioFields {
     int whole(String name, int fallback, int min, int max) {
         return value(
                         name,
-                        "a whole number from " + min + " to " + max,
+                        "an integer from " + min + " to " + max,
                         text -> number(text)
                                 .filter(each ->
                                         each.scale() == 0 && each.longValue() >= min && each.longValue() <= max))

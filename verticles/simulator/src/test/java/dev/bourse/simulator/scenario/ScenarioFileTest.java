@@ -71,7 +71,7 @@ class ScenarioFileTest {
         price: 0.250   | price: 1e99999999 | 5: price must be a number from
         price: 0.250   | cost: 0.250       | 2: the field price is missing
         levels: 20     | level: 20         | 11: the field level is not allowed here, expected one of [symbol,
-        levels: 20     | levels: [20]      | 11: levels must be a whole number from 3 to 100, but is not a single value
+        levels: 20     | levels: [20]      | 11: levels must be an integer from 3 to 100, but is not a single value
         levels: 20     | lot: 20           | 11: lot is given twice
         activity: 0.5  | activity:         | 9: activity must be a number from 0.001 to 100, but is empty
         orderSize: 500 | orderSize: 5      | 8: orderSize must be 1 to 10000 whole lots of 10, but is 5

@@ -130,7 +130,7 @@ final class ViewRequest {
                 return number.longValue();
             }
         }
-        throw invalid(name, value, "a whole number from 0 to " + max);
+        throw invalid(name, value, "an integer from 0 to " + max);
     }
 
     static IllegalArgumentException invalid(String field, @Nullable Object value, String allowed) {

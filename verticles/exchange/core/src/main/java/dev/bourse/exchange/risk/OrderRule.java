@@ -32,14 +32,14 @@ public enum OrderRule {
     TIME_OF_MARKET(17, "The time in force of a market order must be ioc, fok, opg, cls or gfa, but is {value}"),
     TIME_OF_STOP(18, "The time in force of a {type} order must be gtc, day, gtd or ioc, but is {value}"),
     ICEBERG_OF_TYPE(19, "A {type} order cannot be an iceberg"),
-    ICEBERG_OF_TIME(20, "An order with {time} cannot be an iceberg"),
+    ICEBERG_OF_TIME(20, "An order with time in force {time} cannot be an iceberg"),
     MINIMUM_OF_TYPE(21, "A {type} order cannot have a minimum quantity"),
-    MINIMUM_OF_TIME(22, "An order with {time} cannot have a minimum quantity"),
+    MINIMUM_OF_TIME(22, "An order with time in force {time} cannot have a minimum quantity"),
     POST_ONLY_OF_TYPE(23, "A {type} order cannot be post-only"),
-    POST_ONLY_OF_TIME(24, "An order with {time} cannot be post-only"),
+    POST_ONLY_OF_TIME(24, "An order with time in force {time} cannot be post-only"),
     POST_ONLY_WITH_MINIMUM(25, "An order with a minimum quantity cannot be post-only"),
-    EXPIRY_OF_TIME(26, "An order with {time} cannot have an expire time"),
-    EXPIRY_OF_STOP(27, "A stop with ioc cannot have an expire time"),
+    EXPIRY_OF_TIME(26, "An order with time in force {time} cannot have an expire time"),
+    EXPIRY_OF_STOP(27, "An IOC stop order cannot have an expire time"),
     NO_EXPIRY(28, "A gtd order requires an expire time"),
     EXPIRY_PASSED(29, "The expire time {value} has passed"),
 
@@ -86,7 +86,7 @@ public enum OrderRule {
 
     // Auctions
     AUCTION_MINIMUM(67, "During an auction, an order cannot have a minimum quantity"),
-    AUCTION_TIME(68, "An order with {value} is not accepted during an auction"),
+    AUCTION_TIME(68, "An order with time in force {value} is not accepted during an auction"),
 
     // The collar of an API key
     KEY_STOP_WITHOUT_LIMIT(69, "An API key with a collar requires a limit price on the stop order"),

@@ -51,18 +51,19 @@ class BrokenRuleTest {
         PRICE=9900 DISPLAY_QUANTITY=11 | displayQuantity: The displayed quantity 11 must be at most the quantity, 10
         SIDE=SELL ORDER_TYPE=STOP STOP_PRICE=9900 DISPLAY_QUANTITY=1 | \
             displayQuantity: A stop order cannot be an iceberg
-        ORDER_TYPE=MARKET TIME_IN_FORCE=IOC DISPLAY_QUANTITY=1 | displayQuantity: An order with ioc cannot be an iceberg
+        ORDER_TYPE=MARKET TIME_IN_FORCE=IOC DISPLAY_QUANTITY=1 | \
+            displayQuantity: An order with time in force ioc cannot be an iceberg
         SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC STOP_PRICE=9900 MINIMUM_QUANTITY=1 | \
             minimumQuantity: A stop order cannot have a minimum quantity
         PRICE=9900 TIME_IN_FORCE=CLS MINIMUM_QUANTITY=1 | \
-            minimumQuantity: An order with cls cannot have a minimum quantity
+            minimumQuantity: An order with time in force cls cannot have a minimum quantity
         ORDER_TYPE=STOP_LIMIT PRICE=10200 STOP_PRICE=10100 POST_ONLY=1 | \
             postOnly: A stop-limit order cannot be post-only
-        PRICE=9900 TIME_IN_FORCE=IOC POST_ONLY=1 | postOnly: An order with ioc cannot be post-only
+        PRICE=9900 TIME_IN_FORCE=IOC POST_ONLY=1 | postOnly: An order with time in force ioc cannot be post-only
         PRICE=9900 MINIMUM_QUANTITY=1 POST_ONLY=1 | postOnly: An order with a minimum quantity cannot be post-only
-        PRICE=9900 EXPIRE_TIME=9000000 | expireTime: An order with gtc cannot have an expire time
+        PRICE=9900 EXPIRE_TIME=9000000 | expireTime: An order with time in force gtc cannot have an expire time
         SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC STOP_PRICE=9900 EXPIRE_TIME=9000000 | \
-            expireTime: A stop with ioc cannot have an expire time
+            expireTime: An IOC stop order cannot have an expire time
         PRICE=9900 TIME_IN_FORCE=GTD | expireTime: A gtd order requires an expire time
         PRICE=9900 TIME_IN_FORCE=GTD EXPIRE_TIME=1000000 | expireTime: The expire time 1970-01-01T00:00:01Z has passed
         TIME_IN_FORCE=FOK_BUDGET | funds: A budget order requires funds above 0
@@ -139,7 +140,8 @@ class BrokenRuleTest {
         QUANTITY=0 SIDE=SELL CLOSE_POSITION=1 POST_ONLY=1 | closePosition: A reduce-only order cannot be post-only
         auction: PRICE=9900 MINIMUM_QUANTITY=1 | \
             minimumQuantity: During an auction, an order cannot have a minimum quantity
-        auction: PRICE=9900 TIME_IN_FORCE=IOC | timeInForce: An order with ioc is not accepted during an auction
+        auction: PRICE=9900 TIME_IN_FORCE=IOC | \
+            timeInForce: An order with time in force ioc is not accepted during an auction
         key: SIDE=SELL ORDER_TYPE=STOP TIME_IN_FORCE=IOC STOP_PRICE=9000 | \
             price: An API key with a collar requires a limit price on the stop order
         key: SIDE=SELL PRICE=10500 OCO_STOP_PRICE=9000 | \

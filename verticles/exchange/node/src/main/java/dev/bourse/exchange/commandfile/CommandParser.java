@@ -107,7 +107,7 @@ final class CommandParser {
         } catch (NumberFormatException notANumber) {
             // Reported below, with the same message as a number out of range.
         }
-        throw fault(field, "a whole number from " + low + " to " + high);
+        throw fault(field, "an integer from " + low + " to " + high);
     }
 
     private void empty(int... unused) throws CommandFileException {

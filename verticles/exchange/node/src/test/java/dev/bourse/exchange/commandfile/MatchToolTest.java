@@ -88,15 +88,15 @@ class MatchToolTest {
             value = {
                 "0,PLACE,1,10,ASK,GTC,100,5 | has 8 fields, 9 are required",
                 "0,PLACE,1,10,ASK,GTC,100,5,0,0 | has 10 fields, 9 are required",
-                "x,PLACE,1,10,ASK,GTC,100,5,0 | seq must be a whole number from 0 to",
+                "x,PLACE,1,10,ASK,GTC,100,5,0 | seq must be an integer from 0 to",
                 "0,FILL,1,10,ASK,GTC,100,5,0 | command must be PLACE, MOVE, REDUCE or CANCEL, but is \"FILL\"",
-                "0,PLACE,,10,ASK,GTC,100,5,0 | orderId must be a whole number from",
-                "0,PLACE,1,ten,ASK,GTC,100,5,0 | uid must be a whole number from",
+                "0,PLACE,,10,ASK,GTC,100,5,0 | orderId must be an integer from",
+                "0,PLACE,1,ten,ASK,GTC,100,5,0 | uid must be an integer from",
                 "0,PLACE,1,10,BUY,GTC,100,5,0 | side must be ASK or BID, but is \"BUY\"",
                 "0,PLACE,1,10,ASK,FOK,100,5,0 | type must be GTC, IOC or FOK_BUDGET, but is \"FOK\"",
-                "0,PLACE,1,10,ASK,GTC,1.5,5,0 | price must be a whole number from",
-                "0,PLACE,1,10,ASK,GTC,100,0,0 | size must be a whole number from 1 to 1099511627776",
-                "0,REDUCE,1,10,,,,-3,0 | size must be a whole number from 1 to",
+                "0,PLACE,1,10,ASK,GTC,1.5,5,0 | price must be an integer from",
+                "0,PLACE,1,10,ASK,GTC,100,0,0 | size must be an integer from 1 to 1099511627776",
+                "0,REDUCE,1,10,,,,-3,0 | size must be an integer from 1 to",
                 "0,CANCEL,1,10,ASK,,,, | side must be empty for CANCEL, but is \"ASK\""
             })
     @DisplayName("reports an invalid line with its file, number, field, value and the allowed values")

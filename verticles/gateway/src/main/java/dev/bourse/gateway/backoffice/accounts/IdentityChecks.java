@@ -108,7 +108,7 @@ final class IdentityChecks implements OpenRequests {
         if (owner.isEmpty() && (check.isPresent() || name.isPresent())) {
             throw check.isPresent()
                     ? notPending()
-                    : body.legalName().invalid("absent for an account that no user has opened");
+                    : body.legalName().invalid("omitted for an account that no user has opened");
         }
         byte[] command = check.isPresent()
                 ? exchange.commands().answerCheck(account.id(), decision, account.kycChange())

@@ -373,7 +373,7 @@ final class TransferCalls {
         Asset money = exchange.model()
                 .firstInstrument(asset)
                 .map(ListedInstrument::quote)
-                .orElseThrow(() -> field.invalid("absent, because no instrument trades " + asset.symbol()));
+                .orElseThrow(() -> field.invalid("omitted, because no instrument trades " + asset.symbol()));
         long cost = money.step().count(field);
         if (cost >= Money.MAX) {
             throw field.invalid("less than " + money.text(Money.MAX));

@@ -101,7 +101,7 @@ final class MemberCalls {
             throw accountIds.invalid("a list of accounts that belong to firm " + firm.id());
         }
         if (role == FirmRole.ADMIN && !restricted.isEmpty()) {
-            throw accountIds.invalid("absent for the admin role, which can access all accounts");
+            throw accountIds.invalid("omitted for the admin role, which can access all accounts");
         }
         return new FirmMembership(firm.id(), role, restricted);
     }

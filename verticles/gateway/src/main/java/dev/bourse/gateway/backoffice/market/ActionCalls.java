@@ -119,7 +119,7 @@ final class ActionCalls {
     private static int exDate(Body.NewCorporateAction body) {
         if (body.now().flag()) {
             if (body.exDate().isPresent()) {
-                throw body.exDate().invalid("absent if now is set");
+                throw body.exDate().invalid("omitted if now is set");
             }
             return 0;
         }
@@ -144,7 +144,7 @@ final class ActionCalls {
             };
             for (Field field : fields) {
                 if (other != kind && field.isPresent()) {
-                    throw field.invalid("absent with the type " + Fields.wireName(kind));
+                    throw field.invalid("omitted when type is " + Fields.wireName(kind));
                 }
             }
         }
@@ -180,7 +180,7 @@ final class ActionCalls {
             return CorporateAction.Terms.split(newShares, oldShares);
         }
         if (!fractions) {
-            throw cashInLieu.invalid("absent if newShares is a multiple of oldShares");
+            throw cashInLieu.invalid("omitted if newShares is a multiple of oldShares");
         }
         if (exchange.model().version() < 4) {
             throw Problem.of(ErrorCode.UPGRADE_INCOMPLETE).field(cashInLieu.name());

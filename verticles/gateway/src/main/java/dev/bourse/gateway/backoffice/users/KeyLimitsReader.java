@@ -29,7 +29,7 @@ final class KeyLimitsReader {
         int collarBps = limits.collarBps().intOr(0);
         if (!limits.maxOrderValue().isPresent() && !limits.maxDayValue().isPresent()) {
             if (limits.asset().isPresent()) {
-                throw limits.asset().invalid("absent without maxOrderValue or maxDayValue");
+                throw limits.asset().invalid("omitted unless maxOrderValue or maxDayValue is set");
             }
             return new KeyLimits(symbols, "", BigDecimal.ZERO, BigDecimal.ZERO, collarBps);
         }

@@ -159,7 +159,7 @@ final class PreferenceCalls {
             throw fields.path().invalid("a list of 1 to " + MAX_DEPTH + " strings");
         }
         if (operation == Operation.REMOVE && fields.content().isPresent()) {
-            throw fields.content().invalid("absent for a removal");
+            throw fields.content().invalid("omitted for a removal");
         }
         Object content = operation == Operation.REMOVE ? null : decoded(fields.content());
         if (operation == Operation.ORDER

@@ -96,7 +96,7 @@ public final class ParentRequests {
     private static void rejectUnless(boolean used, Algorithm algorithm, Field... fields) {
         for (Field field : fields) {
             if (field.isPresent() && !used) {
-                throw field.invalid("absent with the algorithm " + Fields.wireName(algorithm));
+                throw field.invalid("omitted when algorithm is " + Fields.wireName(algorithm));
             }
         }
     }
