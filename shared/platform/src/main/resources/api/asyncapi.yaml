@@ -5,9 +5,9 @@ info:
   title: Bourse WebSockets
   version: 1.0.0
   description: >-
-    Each message is one JSON object in a text frame, and its field type says what it is. Prices and quantities are decimal texts, and times
-    are microseconds since 1970 UTC, as in the REST API of /openapi.json. Only the channel page differs. The server refuses a field that it
-    does not know. A client must ignore unknown fields and messages, because later versions add some. The actions are those of the server.
+    Each message is one JSON object in a text frame, identified by its type field. Prices and quantities are decimal strings, and times
+    are microseconds since 1970 UTC, as in the REST API (/openapi.json). Only the page channel differs. The server rejects fields that it
+    does not know. A client must ignore unknown fields and messages, because later versions may add them. Actions are from the server's view.
   license:
     name: Apache-2.0
 defaultContentType: application/json
@@ -23,13 +23,13 @@ channels:
     x-group: gateway
     title: Orders and their events
     description: >-
-      A client logs in, subscribes to the events of its account, and can make each call of the gateway. The server closes a connection with
+      A client logs in, subscribes to its account's events, and can call any gateway endpoint. The server closes a connection with
       1003 after a binary message, 1013 if a newer connection needs the place,
       4001 without a login in 10 s, 4002 when the session or key has ended, 4008 if the client reads too slowly,
       and 4009 if a client that cancels on disconnect sends nothing in time.
     messages:
       login:
-        summary: Logs in with an access token, or with a signature for GET /v1/stream. Repeat it before the token expires
+        summary: Logs in with an access token, or with a signature for GET /v1/stream. Resend it before the token expires
         payload:
           type: object
           additionalProperties: false
@@ -38,14 +38,14 @@ channels:
             type: {type: string, enum: [login]}
             id: {$ref: '#/components/schemas/MessageId'}
             token: {type: string, minLength: 1, maxLength: 1024, description: Access token. Not needed with a signature}
-            key: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Key}
-            timestamp: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'an integer: as the header Bourse-Timestamp'}
-            nonce: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Nonce}
-            signature: {type: string, minLength: 1, maxLength: 128, description: As the header Bourse-Signature}
+            key: {type: string, minLength: 1, maxLength: 64, description: Same as the header Bourse-Key}
+            timestamp: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'an integer: same as the header Bourse-Timestamp'}
+            nonce: {type: string, minLength: 1, maxLength: 64, description: Same as the header Bourse-Nonce}
+            signature: {type: string, minLength: 1, maxLength: 128, description: Same as the header Bourse-Signature}
         examples:
           - payload: {type: login, id: '1', token: eyJ...}
       subscribe:
-        summary: Requests the events of the account after a sequence, or else new ones
+        summary: Subscribes to account events, optionally resuming after a sequence
         payload:
           type: object
           additionalProperties: false
@@ -53,14 +53,14 @@ channels:
           properties:
             type: {type: string, enum: [subscribe]}
             id: {$ref: '#/components/schemas/MessageId'}
-            after: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'an integer: the sequence of the last event that you have'}
-            timeline: {type: integer, format: int64, minimum: 1, maximum: 500, description: 'The timeline in the answer to your last subscription. With it, a sequence that a restore has lost is refused'}
+            after: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'an integer: the sequence of the last event received'}
+            timeline: {type: integer, format: int64, minimum: 1, maximum: 500, description: 'The timeline from your last subscription response. If set, a sequence lost in a restore is rejected'}
             account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: Only this account of your firm}
-            balances: {type: boolean, description: Also sends each change of a balance}
+            balances: {type: boolean, description: Also sends balance updates}
         examples:
           - payload: {type: subscribe, id: '2', after: 1042}
       unsubscribe:
-        summary: Ends the events
+        summary: Unsubscribes from account events
         payload:
           type: object
           additionalProperties: false
@@ -69,7 +69,7 @@ channels:
             type: {type: string, enum: [unsubscribe]}
             id: {$ref: '#/components/schemas/MessageId'}
       cancelOnDisconnect:
-        summary: Cancels the next orders of this connection when it ends
+        summary: Enables cancel on disconnect for subsequent orders on this connection
         payload:
           type: object
           additionalProperties: false
@@ -77,9 +77,9 @@ channels:
           properties:
             type: {type: string, enum: [cancel-on-disconnect]}
             id: {$ref: '#/components/schemas/MessageId'}
-            seconds: {type: integer, format: int64, minimum: 5, maximum: 300, default: 10, description: Longest time without a message of the client}
+            seconds: {type: integer, format: int64, minimum: 5, maximum: 300, default: 10, description: Client idle timeout}
       call:
-        summary: Makes a call of the gateway, with the same parameters and body as by HTTP
+        summary: Calls a gateway endpoint, with the same parameters and body as over HTTP
         payload:
           type: object
           additionalProperties: false
@@ -87,10 +87,10 @@ channels:
           properties:
             type: {type: string, enum: [call]}
             id: {$ref: '#/components/schemas/MessageId'}
-            call: {type: string, minLength: 1, maxLength: 64, description: The operationId of the call}
-            parameters: {type: object, description: Parameters of path and query}
+            call: {type: string, minLength: 1, maxLength: 64, description: The endpoint's operationId}
+            parameters: {type: object, description: Path and query parameters}
             body: {type: object}
-            code: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Code}
+            code: {type: string, minLength: 1, maxLength: 64, description: Same as the header Bourse-Code}
         examples:
           - payload: {type: call, id: '3', call: placeOrder, body: {symbol: AERO01, side: buy, orderType: limit, price: '10.05', quantity: '3'}}
           - payload: {type: call, id: '4', call: cancelOrder, parameters: {id: '17'}}
@@ -99,13 +99,13 @@ channels:
       problem: {$ref: '#/components/messages/problem'}
       pong: {$ref: '#/components/messages/pong'}
       event:
-        summary: What has happened to an order or a balance. Events come once and in order, before or after the answer to their call
+        summary: An order or balance update. Events arrive once and in order, before or after the response to their request
         payload:
           allOf:
             - {type: object, required: [type], properties: {type: {type: string, enum: [event]}}}
             - {$ref: 'openapi.yaml#/components/schemas/AccountEvent'}
       heartbeat:
-        summary: Comes each second during a subscription
+        summary: Sent every second while subscribed
         payload:
           type: object
           required: [type, time, sequence]
@@ -119,7 +119,7 @@ channels:
     x-group: marketdata
     title: Order books, trades and candles of the exchange
     description: >-
-      It needs no login for up to 5 levels of a book. The server queues nothing for a slow client: it sends a whole book in place of changes,
+      Up to 5 book levels are available without login. The server queues nothing for a slow client: it sends a snapshot instead of updates,
       and reports missed trades. It closes a connection with 1003 after a binary message, 1013 if a newer connection needs the place,
       4002 when the token for deeper books has expired,
       and 4008 if the client reads nothing for 30 s.
@@ -135,7 +135,7 @@ channels:
             id: {$ref: '#/components/schemas/MessageId'}
             token: {type: string, minLength: 1, maxLength: 1024, description: Access token or entitlement key}
       subscription:
-        summary: Starts or ends live data of instruments
+        summary: Subscribes to or unsubscribes from market data
         payload:
           type: object
           additionalProperties: false
@@ -155,13 +155,13 @@ channels:
       problem: {$ref: '#/components/messages/problem'}
       pong: {$ref: '#/components/messages/pong'}
       book:
-        summary: The whole order book. It comes first, and again after changes were left out
+        summary: An order book snapshot. Sent first, and again after updates were conflated
         payload:
           allOf:
             - {type: object, required: [type, tickSize, lotSize], properties: {type: {type: string, enum: [book]}}}
             - {$ref: '#/components/schemas/BookMessage'}
       change:
-        summary: The levels that have changed since the sequence previous
+        summary: An incremental update, with the levels that changed since the previous sequence
         payload:
           allOf:
             - {type: object, required: [type, previous], properties: {type: {type: string, enum: [change]}}}
@@ -176,14 +176,14 @@ channels:
             symbol: {type: string}
             trades: {type: array, items: {$ref: 'openapi.yaml#/components/schemas/Trade'}}
       amended:
-        summary: An operator has cancelled or corrected a trade
+        summary: An operator busted or corrected a trade
         payload:
           type: object
           required: [type, symbol, match, sequence, time, tradeTime, oldPrice, oldQuantity]
           properties:
             type: {type: string, enum: [trade-cancelled, trade-corrected]}
             symbol: {type: string}
-            match: {type: string, description: The id of the trade}
+            match: {type: string, description: The trade ID}
             sequence: {type: integer, format: int64}
             time: {$ref: 'openapi.yaml#/components/schemas/Timestamp'}
             tradeTime: {$ref: 'openapi.yaml#/components/schemas/Timestamp'}
@@ -192,7 +192,7 @@ channels:
             price: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: Only for a correction}
             quantity: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: Only for a correction}
       candle:
-        summary: A candle. It comes again as long as it grows
+        summary: A candle. Updates are sent until it is complete
         payload:
           allOf:
             - type: object
@@ -204,7 +204,7 @@ channels:
                 complete: {type: boolean, description: Whether the candle is final}
             - {$ref: 'openapi.yaml#/components/schemas/Candle'}
       symbolChanged:
-        summary: An instrument has had other symbols. All further messages have the present one
+        summary: The instrument was renamed. All further messages use its current symbol
         payload:
           type: object
           required: [type, symbol, formerSymbols]
@@ -218,10 +218,10 @@ channels:
     address: /v1/analysis/stream
     x-group: web
     title: States, signals and news
-    description: It needs no login. A slow client gets the newest state of each instrument, and is told of the news that it missed. Signals resume from a cursor.
+    description: No login is required. A slow client gets the latest state of each instrument, and a count of missed news items. Signals resume from a cursor.
     messages:
       subscription:
-        summary: Starts or ends live states, signals or news of instruments. It needs either symbol or symbols
+        summary: Subscribes to or unsubscribes from states, signals or news. Requires either symbol or symbols
         payload:
           type: object
           additionalProperties: false
@@ -241,7 +241,7 @@ channels:
       problem: {$ref: '#/components/messages/problem'}
       pong: {$ref: '#/components/messages/pong'}
       states:
-        summary: The newest states of the instruments that have changed
+        summary: The latest states of the instruments that have changed
         payload:
           type: object
           required: [type, states]
@@ -276,14 +276,14 @@ channels:
 
   page:
     address: /eventbus/websocket
-    title: The feed of the page
+    title: Web UI feed
     description: >-
-      The event bus bridge of Vert.x, which SockJS also carries at /eventbus. It is made for the page of Bourse and changes with it, so
-      programs should use the channel analysis. Prices and sizes are integers with the decimals of their instrument, and times are
-      milliseconds since 1970 UTC. The page registers an address, sends its view, and then gets 1 to 10 frames a second.
+      The Vert.x event bus bridge, also available over SockJS at /eventbus. It is internal to the web UI and changes with it, so
+      programs should use the analysis channel. Prices and sizes are integers with the decimals of their instrument, and times are
+      milliseconds since 1970 UTC. The UI registers an address, sends its view, and then gets 1 to 10 frames a second.
     messages:
       register:
-        summary: Opens the address of the frames. To unregister it closes the connection
+        summary: Registers the frame address. Unregistering it closes the connection
         payload:
           type: object
           required: [type, address]
@@ -291,14 +291,14 @@ channels:
             type: {type: string, enum: [register, unregister]}
             address: {type: string, pattern: '^frames\.[0-9a-f-]{36}$', description: 'frames. and a random UUID, which is the client of all requests'}
       request:
-        summary: Describes all visible panels, or confirms frames
+        summary: Describes all visible panels, or acknowledges frames
         payload:
           type: object
           required: [type, address, body]
           properties:
             type: {type: string, enum: [send]}
             address: {type: string, enum: [bourse.view]}
-            replyAddress: {type: string, description: Address of the reply. Without it a success has none}
+            replyAddress: {type: string, description: Reply address. If omitted only errors get a reply}
             body:
               oneOf:
                 - {$ref: '#/components/schemas/PageView'}
@@ -307,12 +307,12 @@ channels:
                   properties:
                     op: {type: string, enum: [acknowledge]}
                     client: {type: string}
-                    sequence: {type: integer, format: int64, description: The page has all frames up to this one. At most 15 can be unconfirmed}
+                    sequence: {type: integer, format: int64, description: Acknowledges all frames up to this one. At most 15 can be unacknowledged}
       ping:
-        summary: Has no answer
+        summary: Gets no response
         payload: {type: object, required: [type], properties: {type: {type: string, enum: [ping]}}}
       frame:
-        summary: What has changed in the view
+        summary: An incremental update of the view
         payload:
           type: object
           required: [type, address, body]
@@ -330,7 +330,7 @@ channels:
             address: {type: string, description: The replyAddress of the request}
             body: {type: object, required: [ok], properties: {ok: {type: boolean}}}
       failure:
-        summary: A message was refused. If it had no replyAddress, the failure has only the body
+        summary: A message was rejected. If it had no replyAddress, the failure has only the body
         payload:
           type: object
           required: [type]
@@ -338,7 +338,7 @@ channels:
             type: {type: string, enum: [err]}
             body: {type: string}
             address: {type: string, description: The replyAddress of the request}
-            failureCode: {type: integer, enum: [400, 403], description: '400 for a wrong value, 403 for a message that is not allowed'}
+            failureCode: {type: integer, enum: [400, 403], description: '400 for an invalid value, 403 for a message that is not allowed'}
             failureType: {type: string, enum: [RECIPIENT_FAILURE]}
             message: {type: string}
 
@@ -428,7 +428,7 @@ components:
           type: {type: string, enum: [ping]}
           id: {$ref: '#/components/schemas/MessageId'}
     pong:
-      summary: The answer to a ping
+      summary: The response to a ping
       correlationId: {location: $message.payload#/id}
       payload:
         type: object
@@ -437,7 +437,7 @@ components:
           type: {type: string, enum: [pong]}
           id: {type: string, description: 'The id of the ping, or empty'}
     answer:
-      summary: A message was executed. The answers to calls can come in another order than the calls
+      summary: A request succeeded. Responses can arrive out of order
       correlationId: {location: $message.payload#/id}
       payload:
         type: object
@@ -445,14 +445,14 @@ components:
         properties:
           type: {type: string, enum: [answer]}
           id: {type: string, description: 'The id of the message, or empty'}
-          status: {type: integer, format: int64, description: As in HTTP}
+          status: {type: integer, format: int64, description: HTTP status code}
           body:
             type: object
             description: >-
-              For a call, its answer in the REST API. A login gets user and role, or the largest depth. A subscription gets the sequence after
+              For a call, the REST response body. A login gets user and role, or the largest depth. A subscription gets the sequence after
               which events follow, or the number of matching instruments of the analysis. A signal subscription also gets its starting cursor.
     problem:
-      summary: A message was refused
+      summary: A message was rejected
       correlationId: {location: $message.payload#/id}
       payload:
         type: object
@@ -463,7 +463,7 @@ components:
           problem: {$ref: 'openapi.yaml#/components/schemas/Problem'}
           retryAfter: {type: integer, format: int64, description: Seconds to wait before the next attempt}
     missed:
-      summary: Items were left out, because the client was slow. The field with the name of the channel has their number. Read them by REST
+      summary: Items were dropped because the client was slow. The field named after the channel has the count. Fetch them over REST
       payload:
         type: object
         required: [type, channel]
@@ -478,7 +478,7 @@ components:
 
   schemas:
     MessageId:
-      description: a text of up to 64 characters that you choose, which the answer repeats
+      description: a client-assigned string of up to 64 characters, echoed in the response
       type: string
       maxLength: 64
     SymbolPattern:
@@ -486,23 +486,23 @@ components:
       type: string
       pattern: '^[ -~]{1,64}$'
     BookMessage:
-      description: An order book as a whole, or its changes. In a change, the quantity 0 removes a level
+      description: An order book snapshot or update. In an update, quantity 0 removes a level
       type: object
       required: [symbol, depth, sequence, time, phase, bids, asks]
       properties:
         symbol: {type: string}
         depth: {type: integer, format: int64}
-        previous: {type: integer, format: int64, description: Sequence of the book to which a change applies}
+        previous: {type: integer, format: int64, description: Sequence of the book to which an update applies}
         sequence: {type: integer, format: int64, description: Version of the book}
         time: {$ref: 'openapi.yaml#/components/schemas/Timestamp'}
         phase: {$ref: 'openapi.yaml#/components/schemas/Phase'}
         haltReason: {type: string, enum: [circuit-breaker], description: Missing unless the circuit breaker has halted the instrument}
-        tickSize: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: With a whole book only. The hash counts prices in it}
-        tickTable: {$ref: 'openapi.yaml#/components/schemas/TickTable', description: 'With a whole book, if not every multiple of tickSize is allowed'}
-        lotSize: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: With a whole book only}
-        conflated: {type: integer, format: int64, description: Number of changes that were left out before this whole book}
+        tickSize: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: Only in a snapshot. The hash counts prices in it}
+        tickTable: {$ref: 'openapi.yaml#/components/schemas/TickTable', description: 'In a snapshot, if not every multiple of tickSize is allowed'}
+        lotSize: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: Only in a snapshot}
+        conflated: {type: integer, format: int64, description: Number of updates that were conflated into this snapshot}
         hash:
-          description: The hash that the core of the exchange computed of its best levels at this sequence
+          description: The exchange core's hash of the top levels at this sequence
           type: object
           required: [levels, value]
           properties:
@@ -535,7 +535,7 @@ components:
         last: {$ref: 'openapi.yaml#/components/schemas/DecimalText'}
       additionalProperties: {type: [string, number]}
     PageView:
-      description: It replaces the view before. A window or chart that keeps its id gets only what it does not have yet
+      description: Replaces the previous view. A window or chart that keeps its id gets only what it does not have yet
       type: object
       required: [op, client]
       properties:
@@ -577,8 +577,8 @@ components:
       properties:
         type: {type: string, enum: [frame]}
         sequence: {type: integer, format: int64, description: '1, 2, 3 and so on, without gaps'}
-        time: {type: integer, format: int64, description: Time of the server in milliseconds}
-        skipped: {type: integer, format: int64, description: Frames that were left out because the page was slow}
+        time: {type: integer, format: int64, description: Server time in milliseconds}
+        skipped: {type: integer, format: int64, description: Frames that were skipped because the browser was slow}
         live: {type: boolean, description: False while the feed is delayed}
         windows:
           type: array
@@ -601,7 +601,7 @@ components:
           type: array
           items:
             description: >-
-              Id, time, last, volume, the class of the newest signal unless it is neutral, high, low and previous close. A row ends after
+              Id, time, last, volume, the class of the latest signal unless it is neutral, high, low and previous close. A row ends after
               the volume or the class if the rest has not changed. Unknown values are null
             type: array
             minItems: 4

@@ -3360,7 +3360,7 @@ paths:
       x-scope: operate
       x-worst-case:
         harm: loss
-        can: resume trading and payments while the harm goes on
+        can: resume trading and payments while the incident is ongoing
         facts: {call: market, fields: [halted, haltReason]}
         alone:
           - {halted: [true], immediately: any}
@@ -5007,7 +5007,7 @@ components:
         timeInForce: {type: string, enum: [gtc, day, gtd, ioc, fok, fok-budget, opg, cls, gfa], description: 'Default: ioc for market and stop, otherwise gtc'}
         stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: trade price that activates a stop order'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: part that the book shows. Default: all'}
-        minimumQuantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: quantity that must trade at once'}
+        minimumQuantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: quantity that must trade immediately'}
         expireTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: 'End of a gtd order, or the deadline for the arrival of an ioc order'}
         funds: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: highest cost of a market buy, or the budget'}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: money to buy or sell for, in place of a quantity'}
@@ -5770,7 +5770,7 @@ components:
       required: [operation, path]
       properties:
         operation: {type: string, enum: [add, replace, remove, order], description: 'add merges into an item that exists, and replace needs one. order sorts an array'}
-        path: {type: array, minItems: 1, maxItems: 16, items: {type: string, maxLength: 64}, description: 'Names of members and IDs of elements, down to the item. The ID of an element is its member id, or itself if it is a text'}
+        path: {type: array, minItems: 1, maxItems: 16, items: {type: string, maxLength: 64}, description: 'Names of members and IDs of elements, down to the item. The ID of an element is its member id, or itself if it is a string'}
         content: {type: string, minLength: 1, maxLength: 65536, description: 'JSON as a string: the value, or for order the array of IDs. A removal has none'}
       examples: [{operation: remove, path: [symbols, ACME]}]
     PreferenceContent:

@@ -39,9 +39,9 @@
             <validValue name="GTC" description="Until cancelled">0</validValue>
             <validValue name="DAY" description="Until the day ends or the instrument closes">1</validValue>
             <validValue name="GTD" description="Until expireTime">2</validValue>
-            <validValue name="IOC" description="Trades at once, and the rest is cancelled">3</validValue>
-            <validValue name="FOK" description="Trades completely and at once, or is rejected">4</validValue>
-            <validValue name="FOK_BUDGET" description="Trades completely and at once, or is rejected. The limit is a budget: a buy costs at most its funds, and a sell yields at least its funds">5</validValue>
+            <validValue name="IOC" description="Trades immediately, and the rest is cancelled">3</validValue>
+            <validValue name="FOK" description="Trades immediately and in full, or is rejected">4</validValue>
+            <validValue name="FOK_BUDGET" description="Trades immediately and in full, or is rejected. The limit is a budget: a buy costs at most its funds, and a sell yields at least its funds">5</validValue>
             <validValue name="OPG" description="At the opening: only in the next opening auction. Since version 3">6</validValue>
             <validValue name="CLS" description="At the close: only in the closing auction of the day. Since version 3">7</validValue>
             <validValue name="GFA" description="Good for auctions: only in the auctions of the day. Since version 3">8</validValue>
@@ -119,8 +119,8 @@
             <validValue name="AUCTION" description="Both sides of a match in an auction, which pay the maker fee">2</validValue>
         </enum>
         <enum name="RejectReason" encodingType="uint8" description="Why a command was rejected">
-            <validValue name="MALFORMED" description="The command is too short, an enumeration has an unknown value, or a text has characters that cannot be printed">1</validValue>
-            <validValue name="UNKNOWN_TEMPLATE" description="The template id is not a command of this schema">2</validValue>
+            <validValue name="MALFORMED" description="The command is too short, an enumeration has an unknown value, or a string has unprintable characters">1</validValue>
+            <validValue name="UNKNOWN_TEMPLATE" description="The template ID is not a command of this schema">2</validValue>
             <validValue name="UNKNOWN_VERSION" description="The schema is not this one, or the command uses a field of a version that is not in force">3</validValue>
             <validValue name="UNKNOWN_ACCOUNT" description="The account does not exist">4</validValue>
             <validValue name="ACCOUNT_EXISTS" description="The account number was already used, maybe by an account that is now closed">5</validValue>
@@ -159,15 +159,15 @@
             <validValue name="INVALID_EXPIRE_TIME" bourse:field="expireTime" description="GTD orders need an expiry time after the time of the command. IOC orders without a stop price can have one, and other orders must not">38</validValue>
             <validValue name="INVALID_POST_ONLY" bourse:field="postOnly" description="Only limit orders that can rest and have no minimum quantity can be post-only">39</validValue>
             <validValue name="INVALID_FUNDS" bourse:field="funds" description="Funds must be 1 or more. FOK_BUDGET needs them, a market buy can have them, and other orders must not have them">40</validValue>
-            <validValue name="INVALID_CLIENT_ORDER_ID" bourse:field="clientOrderId" description="A client order id is 1 to 36 printable ASCII characters">41</validValue>
+            <validValue name="INVALID_CLIENT_ORDER_ID" bourse:field="clientOrderId" description="A client order ID is 1 to 36 printable ASCII characters">41</validValue>
             <validValue name="VALUE_OVERFLOW" description="The value of the order with its fee exceeds 2^62">42</validValue>
-            <validValue name="DUPLICATE_CLIENT_ORDER_ID" bourse:field="clientOrderId" description="An open order of the account, or one of its latest accepted orders, has the same client order id">43</validValue>
-            <validValue name="UNKNOWN_ORDER" bourse:field="id" description="No open order has the id">45</validValue>
+            <validValue name="DUPLICATE_CLIENT_ORDER_ID" bourse:field="clientOrderId" description="An open order of the account, or one of its latest accepted orders, has the same client order ID">43</validValue>
+            <validValue name="UNKNOWN_ORDER" bourse:field="id" description="No open order has the ID">45</validValue>
             <validValue name="NOT_THE_OWNER" bourse:field="id" description="The order belongs to another account">46</validValue>
             <validValue name="NOTHING_TO_REPLACE" description="The command has no value to change">47</validValue>
-            <validValue name="WOULD_TRADE" bourse:field="price" description="A post-only order would trade at once">48</validValue>
+            <validValue name="WOULD_TRADE" bourse:field="price" description="A post-only order would trade immediately">48</validValue>
             <validValue name="CANNOT_FILL" bourse:field="quantity" description="A fill-or-kill or budget order cannot be filled completely">49</validValue>
-            <validValue name="BELOW_MINIMUM_QUANTITY" bourse:field="minimumQuantity" description="Less than the order's minimum quantity can trade at once">50</validValue>
+            <validValue name="BELOW_MINIMUM_QUANTITY" bourse:field="minimumQuantity" description="Less than the order's minimum quantity can trade immediately">50</validValue>
             <validValue name="MAX_ORDER_QUANTITY" bourse:field="quantity" description="Risk limit: the quantity of the order is too high">51</validValue>
             <validValue name="MAX_ORDER_VALUE" description="Risk limit: the value of the order is too high">52</validValue>
             <validValue name="MAX_POSITION" bourse:field="quantity" description="Risk limit: the owned lots and open buy orders would exceed the maximum position">53</validValue>
@@ -178,7 +178,7 @@
             <validValue name="CAPACITY" description="The exchange or this side of the book is full, see SetCapacities">58</validValue>
             <validValue name="INVALID_REFERENCE" bourse:field="reference" description="A transfer's reference is 1 to 36 printable ASCII characters">60</validValue>
             <validValue name="TRANSFER_REPEATED" bourse:field="reference" description="The same transfer was already made, or is already in this state. Nothing is done again">61</validValue>
-            <validValue name="UNKNOWN_TRANSFER" description="The account has no open or remembered transfer with this reference and id">62</validValue>
+            <validValue name="UNKNOWN_TRANSFER" description="The account has no open or remembered transfer with this reference and ID">62</validValue>
             <validValue name="INVALID_TRANSFER_STATE" bourse:field="status" description="The state of the transfer does not allow the change">63</validValue>
             <validValue name="MAX_OPEN_TRANSFERS" description="The account has 100 open deposits, withdrawals or give-ups">64</validValue>
             <validValue name="ACCOUNT_HAS_TRANSFERS" description="The account has open transfers">65</validValue>
@@ -203,7 +203,7 @@
             <validValue name="MIN_ORDER_VALUE" bourse:field="quantity" description="The open quantity is worth less than the smallest value of an order">120</validValue>
             <validValue name="MIN_DISPLAY_QUANTITY" bourse:field="displayQuantity" description="The peak of the iceberg order is too small for its quantity, or worth less than the smallest value of an order">121</validValue>
             <validValue name="MAX_TRAILING_STOPS" description="The account has reached its maximum number of trailing stops in the instrument">122</validValue>
-            <validValue name="MAX_TRADES" bourse:field="quantity" description="The quantity that must trade at once may need more trades than the budget of a command">123</validValue>
+            <validValue name="MAX_TRADES" bourse:field="quantity" description="The quantity that must trade immediately may need more trades than the budget of a command">123</validValue>
             <validValue name="INVALID_BOUND" description="A bound is outside its range">124</validValue>
             <validValue name="MAX_INSTRUMENT_ORDERS" sinceVersion="3" description="The account has reached the instrument's maxOpenOrders">126</validValue>
             <validValue name="MAX_STOP_ORDERS" sinceVersion="3" description="The account has reached the instrument's maxStopOrders">127</validValue>
@@ -255,7 +255,7 @@
             <validValue name="INVALID_CORRECTION" description="A correction needs other terms, with a price above 0 and at most the quantity that was matched">210</validValue>
             <validValue name="TRADE_ALLOCATED" description="The block account has allocated the trade">211</validValue>
             <validValue name="SHARE_USED" description="The account or its firm has used its share of the exchange's capacity">130</validValue>
-            <validValue name="CLIENT_ID_RATE" description="The exchange cannot remember more client order ids of the account or its firm in this second">131</validValue>
+            <validValue name="CLIENT_ID_RATE" description="The exchange cannot remember more client order IDs of the account or its firm in this second">131</validValue>
             <validValue name="REFERENCE_RATE" description="The exchange cannot remember more references of the account or its firm in this minute">132</validValue>
             <validValue name="KEY_MAX_ORDER_VALUE" bourse:field="quantity" description="The value of the order exceeds the limit of the API key">133</validValue>
             <validValue name="KEY_MAX_DAY_VALUE" bourse:field="quantity" description="The value of the order exceeds what is left of the API key's limit for the day">134</validValue>
@@ -274,10 +274,10 @@
             <validValue name="ASSET_LENT" bourse:field="amount" description="The exchange cannot withdraw what it has lent">246</validValue>
             <validValue name="ASSET_MISSING" bourse:field="amount" description="The exchange does not hold enough of the asset to pay this withdrawal">247</validValue>
             <validValue name="NOTHING_TO_LIQUIDATE" description="The account has no position in the instrument, or has borrowed nothing">248</validValue>
-            <validValue name="LIQUIDATION_CANNOT_TRADE" bourse:field="price" description="No order can trade at once within the limit and the price band, or neither the account nor the exchange has the money for it">249</validValue>
+            <validValue name="LIQUIDATION_CANNOT_TRADE" bourse:field="price" description="No order can trade immediately within the limit and the price band, or neither the account nor the exchange has the money for it">249</validValue>
             <validValue name="OTHER_KIND_OF_MARKET" description="The market was declared as real and not as simulated, or the other way round">155</validValue>
-            <validValue name="INVALID_TIMELINE" description="The number of a timeline is not above the current one or is above 500, or its id is not above 0">163</validValue>
-            <validValue name="OTHER_STORE" description="Another store of this kind belongs to the exchange. Its id is in allowed">164</validValue>
+            <validValue name="INVALID_TIMELINE" description="The number of a timeline is not above the current one or is above 500, or its ID is not above 0">163</validValue>
+            <validValue name="OTHER_STORE" description="Another store of this kind belongs to the exchange. Its ID is in allowed">164</validValue>
             <validValue name="STORE_BEHIND" description="The store has less progress than it had before, which is in allowed">165</validValue>
             <validValue name="INVALID_REDUCE_ONLY" bourse:field="reduceOnly" sinceVersion="3" description="An order of this kind cannot be reduce-only">224</validValue>
             <validValue name="EXCEEDS_POSITION" bourse:field="quantity" sinceVersion="3" description="An exit order is larger than its position, which is in allowed">225</validValue>
@@ -373,23 +373,23 @@
     <bourse:topic name="Status" description="Whether and at which prices instruments can trade now"/>
     <bourse:topic name="Rule" description="The rules and the schedule that operators have set for the market"/>
     <bourse:topic name="Journal" description="The timeline and the version of the journal"/>
-    <bourse:topic name="Request" description="The answers to the requests of a trader that are about no single open order"/>
+    <bourse:topic name="Request" description="The responses to trader requests that do not concern a single open order"/>
     <sbe:message name="OpenAccount" id="1" bourse:parameters="accountId" description="Opens an account with KYC state NONE">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="Number from 1 to 4,194,303 that was never used before. Memory grows with the highest number"/>
     </sbe:message>
-    <sbe:message name="ChangeKyc" id="2" bourse:parameters="accountId kyc, accountId kyc checkId" description="Sets an account's identity verification state. PENDING requests a check from the identity service, which answers with the same command">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="checkId" id="2" type="OptionalLong" description="For an answer, the number of the KycChanged that requested the check. The answer is rejected if the state has changed since. No value sets the state in any case"/>
+    <sbe:message name="ChangeKyc" id="2" bourse:parameters="accountId kyc, accountId kyc checkId" description="Sets an account's identity verification state. PENDING requests a check from the identity service, which responds with the same command">
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="checkId" id="2" type="OptionalLong" description="For a response, the number of the KycChanged that requested the check. The response is rejected if the state has changed since. No value sets the state in any case"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="kyc" id="4" type="Kyc" description="New state. SUSPENDED and REJECTED keep open orders, which the kill switch can cancel"/>
     </sbe:message>
     <sbe:message name="CloseAccount" id="3" bourse:parameters="accountId" description="Closes an empty account permanently">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="The account"/>
     </sbe:message>
-    <sbe:message name="Deposit" id="4" bourse:parameters="accountId assetId amount reference, accountId assetId amount reference cost" description="Adds money or shares that have arrived to an account's available balance. The transfer is PAID at once">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+    <sbe:message name="Deposit" id="4" bourse:parameters="accountId assetId amount reference, accountId assetId amount reference cost" description="Adds money or shares that have arrived to an account's available balance. The transfer is PAID immediately">
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="amount" id="4" type="int64" description="Amount in the asset's smallest units, 1 or more"/>
@@ -397,7 +397,7 @@
         <field name="cost" id="6" type="int64" sinceVersion="3" description="What the deposited shares have cost together, in quote units of the asset's first instrument. 0 if it is not known"/>
     </sbe:message>
     <sbe:message name="Withdraw" id="5" bourse:parameters="accountId assetId amount reference, accountId assetId amount reference destinationId" description="Requests a withdrawal. The amount is held until the transfer has a final state">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="amount" id="4" type="int64" description="Amount in the asset's smallest units, 1 or more"/>
@@ -405,13 +405,13 @@
         <field name="assetId" id="5" type="int32" description="The asset"/>
     </sbe:message>
     <sbe:message name="AddAsset" id="6" bourse:parameters="assetId decimals symbol" description="Adds an asset">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="assetId" id="2" type="int32" description="Number of the asset, 1 to 65,535. With 0, the core takes the lowest free one"/>
         <field name="decimals" id="3" type="int32" description="Decimals of the asset. Its smallest unit is 10 to the minus decimals"/>
         <field name="symbol" id="4" type="Symbol" description="Symbol of the asset"/>
     </sbe:message>
     <sbe:message name="AddInstrument" id="7" description="Adds an instrument in phase CLOSED without risk limits. It has a collar of 1,000 and a price band of 2,000 basis points">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="Number of the instrument, 1 to 65,535. With 0, the core takes the lowest free one"/>
         <field name="baseAssetId" id="3" type="int32" description="Asset that is traded"/>
         <field name="quoteAssetId" id="4" type="int32" description="Asset that buyers pay with"/>
@@ -424,16 +424,16 @@
         <field name="tickDivisor" id="11" type="int32" sinceVersion="3" description="Divides tickQuoteUnits, for a tick that is worth a fraction of a unit. Up to 1,000,000,000, and 0 means 1"/>
     </sbe:message>
     <sbe:message name="DeclareMarket" id="50" bourse:parameters="simulated" description="Says whether the money is play money. The first declaration holds for good, and a different one is rejected">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="simulated" id="2" type="Flag" description="YES or NO"/>
     </sbe:message>
-    <sbe:message name="BeginTimeline" id="57" bourse:parameters="number timelineId" description="Begins a timeline, before anything that is due. The nodes apply it at the start of a journal and after a restore. Later ids skip a range, and the withdrawals of a real market are frozen">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="timelineId" id="2" type="int64" description="A random number above 0. That of the first timeline is the id of the exchange"/>
+    <sbe:message name="BeginTimeline" id="57" bourse:parameters="number timelineId" description="Begins a timeline, before anything that is due. The nodes apply it at the start of a journal and after a restore. Later IDs skip a range, and the withdrawals of a real market are frozen">
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="timelineId" id="2" type="int64" description="A random number above 0. That of the first timeline is the ID of the exchange"/>
         <field name="number" id="3" type="int32" description="Number of the timeline, above the current one and at most 500"/>
     </sbe:message>
     <sbe:message name="DeclareStore" id="58" bourse:parameters="kind storeId progress settled replace" description="Says which store outside of the journal belongs to this exchange, and how far it has got. The first declaration names the store. Another store is rejected, and so is one that has gone back, unless a timeline began in between">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="storeId" id="2" type="int64" description="A random number above 0, which the store got when it was created. 0 if it does not exist yet"/>
         <field name="progress" id="3" type="int64" description="A number that grows with the content of the store, 0 or more"/>
         <field name="settled" id="6" type="int64" description="The progress that the exchange remembers, at most the present one. An earlier value lets a replica take over that is a moment behind"/>
@@ -441,7 +441,7 @@
         <field name="replace" id="5" type="Flag" description="YES if an operator has accepted this store in place of the known one"/>
     </sbe:message>
     <sbe:message name="SetInstrumentLimits" id="8" description="Sets the risk limits of an instrument for every account. 0 means no limit, -1 allows nothing, and no value keeps a limit">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="padding" id="3" type="Padding4" description="Zero"/>
         <field name="maxOrderQuantity" id="4" type="OptionalLong" description="Maximum quantity of an order in lots"/>
@@ -450,7 +450,7 @@
         <field name="maxDayVolume" id="7" type="OptionalLong" description="Maximum of traded and open lots of an account in a day"/>
     </sbe:message>
     <sbe:message name="SetBounds" id="30" description="Sets the bounds for the work of commands in an instrument. No value keeps a bound">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="minOrderValue" id="2" type="OptionalLong" description="Smallest value of an order and of the peak of an iceberg order in quote units, 0 for none"/>
         <field name="maxIcebergParts" id="3" type="OptionalInt" description="An iceberg order displays at least its quantity divided by this number, 1 to 1,000"/>
         <field name="maxTrailingStops" id="4" type="OptionalInt" description="Maximum number of trailing stops of an account, 0 to 1,000"/>
@@ -466,14 +466,14 @@
         <field name="queueOrders" id="14" type="int32" sinceVersion="3" description="1: the instrument takes orders while it is closed or halted. -1: it does not. 0 keeps the rule"/>
     </sbe:message>
     <sbe:message name="SetTicks" id="221" sinceVersion="3" description="Sets the tick table of an instrument, and can make its ticks finer. Open orders with a price that the table does not allow are cancelled">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="tickDivisor" id="3" type="int32" description="The present tick divisor, or a multiple of it for finer ticks. The table counts in the ticks of this divisor"/>
         <field name="steps" id="4" type="TickColumn" description="Step of the prices in each range, in ticks. Without a range, every tick is allowed"/>
         <field name="starts" id="5" type="TickColumn" description="Lowest price of each range, as a number of its steps. The first is 0"/>
     </sbe:message>
     <sbe:message name="SetAccountLimits" id="9" description="Sets the risk limits of an account over all instruments. 0 means no limit, -1 allows nothing, and no value keeps a limit">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="The account"/>
         <field name="maxOpenOrders" id="3" type="OptionalInt" description="Maximum number of open orders. 0 means the general maximum of SetCapacities"/>
         <field name="maxOrdersPerSecond" id="4" type="OptionalInt" description="Maximum number of place and replace commands in a second of the log's time"/>
@@ -482,16 +482,16 @@
         <field name="maxOrderValue" id="7" type="OptionalLong" description="Maximum value of an order in quote units, without fee"/>
         <field name="maxPosition" id="8" type="OptionalLong" description="Maximum of owned lots plus open buy orders"/>
         <field name="maxDayVolume" id="9" type="OptionalLong" description="Maximum of traded and open lots of an instrument in a day"/>
-        <field name="exempt" id="10" type="Flag" sinceVersion="3" description="YES: from now on, the limits and bounds of instruments refuse no order of the account. A sandbox exempts the accounts that make its market"/>
+        <field name="exempt" id="10" type="Flag" sinceVersion="3" description="YES: from now on, the limits and bounds of instruments do not apply to the account's orders. A sandbox exempts the accounts that make its market"/>
     </sbe:message>
     <sbe:message name="SetCreditLimit" id="249" sinceVersion="3" bourse:parameters="accountId assetId creditLimit" description="Lets an account borrow money and shares. The newest orders that borrow beyond the limit to open a position are cancelled">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="creditLimit" id="2" type="int64" description="The most that the account may borrow in money and shares, in units of its currency"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="assetId" id="4" type="int32" description="The currency in which the account is valued"/>
     </sbe:message>
     <sbe:message name="SetMarginTerms" id="253" sinceVersion="3" description="Sets the margin that positions in an instrument need">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="minimumPerShare" id="2" type="int64" description="Least margin of a whole share that is owed, in quote units"/>
         <field name="instrumentId" id="3" type="int32" description="The instrument"/>
         <field name="initialBps" id="4" type="int32" description="Initial margin of a long position in basis points, at most 10,000"/>
@@ -499,15 +499,15 @@
         <field name="shortInitialBps" id="6" type="int32" description="Initial margin of a short position in basis points, at most 100,000"/>
         <field name="shortMaintenanceBps" id="7" type="int32" description="Maintenance margin of a short position in basis points"/>
     </sbe:message>
-    <sbe:message name="Liquidate" id="254" sinceVersion="3" bourse:parameters="accountId instrumentId price tickDivisor" description="Closes the position of an account that has borrowed, as far as it can trade at once. The result is that of its order">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+    <sbe:message name="Liquidate" id="254" sinceVersion="3" bourse:parameters="accountId instrumentId price tickDivisor" description="Closes the position of an account that has borrowed, as far as it can trade immediately. The result is that of its order">
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="price" id="2" type="int64" description="Limit in ticks"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="instrumentId" id="4" type="int32" description="The instrument"/>
         <field name="tickDivisor" id="5" type="int32" description="Tick divisor with which the sender has counted the price"/>
     </sbe:message>
     <sbe:message name="SetFees" id="10" bourse:parameters="instrumentId makerFeeBps takerFeeBps" description="Sets the fees of an instrument for new orders">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="makerFeeBps" id="3" type="OptionalInt" description="Maker fee in basis points, 0 to 10,000. No value keeps it"/>
         <field name="takerFeeBps" id="4" type="OptionalInt" description="Taker fee in basis points, 0 to 10,000. No value keeps it"/>
@@ -517,12 +517,12 @@
         <field name="feeAsset" id="23" type="FeeAsset" sinceVersion="3" description="Asset of the fees. It must be 0 without setsFeeAsset"/>
     </sbe:message>
     <sbe:message name="SetMatchingPolicy" id="28" bourse:parameters="instrumentId policy" description="Sets the matching policy of an instrument for all further trades. A new instrument has PRICE_TIME">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="policy" id="3" type="MatchingPolicy" description="Decides which of the orders at one price trade"/>
     </sbe:message>
     <sbe:message name="SetPriceBands" id="11" bourse:parameters="instrumentId bandBps collarBps referencePrice" description="Sets the price limits of an instrument. The collar limits the prices of single orders, and a trade outside the band starts an auction">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="bandBps" id="3" type="OptionalInt" description="Half width of the price band in basis points of the reference price. 0 means no band, and no value keeps it"/>
         <field name="collarBps" id="4" type="OptionalInt" description="Maximum distance of a buy above the market price, and of a sell below it, in basis points. 0 means no collar, and no value keeps it"/>
@@ -530,20 +530,20 @@
         <field name="referencePrice" id="6" type="OptionalLong" description="Centre of the price band in ticks, and the market price until the next trade. No value keeps it"/>
     </sbe:message>
     <sbe:message name="ChangePhase" id="12" bourse:parameters="instrumentId phase" description="Changes the phase of an instrument. A change from an auction to CONTINUOUS or CLOSED first matches the collected orders">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="phase" id="3" type="Phase" description="The new phase"/>
         <field name="immediately" id="20" type="Flag" sinceVersion="3" description="YES: continuous trading follows a halt without a reopening auction"/>
     </sbe:message>
     <sbe:message name="PlaceOrder" id="13" description="Places an order">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="clientOrderId" id="2" type="FreeText" description="Id that the account chooses for the order, or no value. None of its open or remembered orders may have it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="clientOrderId" id="2" type="FreeText" description="ID that the account chooses for the order, or no value. None of its open or remembered orders may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="price" id="4" type="OptionalLong" description="Limit in ticks, or the maximum price for a STOP buy. No value for MARKET, FOK_BUDGET and a STOP sell"/>
         <field name="quantity" id="5" type="int64" description="Quantity in lots"/>
         <field name="stopPrice" id="6" type="OptionalLong" description="Stop price in ticks for STOP and STOP_LIMIT, otherwise no value"/>
         <field name="displayQuantity" id="7" type="OptionalLong" description="Maximum displayed quantity of an iceberg order in lots. No value displays everything"/>
-        <field name="minimumQuantity" id="8" type="OptionalLong" description="Quantity in lots that must trade at once, otherwise the order is rejected. No value means no minimum"/>
+        <field name="minimumQuantity" id="8" type="OptionalLong" description="Quantity in lots that must trade immediately, otherwise the order is rejected. No value means no minimum"/>
         <field name="expireTime" id="9" type="OptionalLong" description="Expiry time in microseconds for GTD. For IOC, an optional time from which the order is rejected"/>
         <field name="funds" id="10" type="OptionalLong" description="Amount in quote units. For FOK_BUDGET, the budget without fee. For a MARKET buy, the maximum cost with fee, or no value for the whole available balance. For an auction, the order holds this amount"/>
         <field name="instrumentId" id="11" type="int32" description="The instrument"/>
@@ -551,14 +551,14 @@
         <field name="orderType" id="13" type="OrderType" description="Order type"/>
         <field name="timeInForce" id="14" type="TimeInForce" description="MARKET allows IOC, FOK, OPG, CLS and GFA, STOP and STOP_LIMIT allow GTC, DAY, GTD and IOC, and LIMIT allows all"/>
         <field name="selfTradePrevention" id="15" type="SelfTradePrevention" description="What happens if the order would trade with an order of the same account"/>
-        <field name="postOnly" id="16" type="Flag" description="YES: the order is rejected if it would trade at once"/>
+        <field name="postOnly" id="16" type="Flag" description="YES: the order is rejected if it would trade immediately"/>
         <field name="padding" id="17" type="Padding7" description="Zero"/>
     </sbe:message>
     <sbe:message name="ReplaceOrder" id="14" description="Changes an open order. The order only keeps its priority if the price stays and the quantity does not grow">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="clientOrderId" id="2" type="FreeText" description="Client order id of the order if orderId has no value"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="clientOrderId" id="2" type="FreeText" description="Client order ID of the order if orderId has no value"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
-        <field name="orderId" id="4" type="OptionalLong" description="Id of the order, or no value to use the client order id"/>
+        <field name="orderId" id="4" type="OptionalLong" description="ID of the order, or no value to use the client order ID"/>
         <field name="price" id="5" type="OptionalLong" description="New limit in ticks. No value keeps it"/>
         <field name="quantity" id="6" type="OptionalLong" description="New total quantity in lots, including the filled quantity. No value keeps it. If it is not above the filled quantity, the order is cancelled"/>
         <field name="stopPrice" id="7" type="OptionalLong" description="New stop price of a waiting stop order or a one-cancels-other order in ticks. No value keeps it"/>
@@ -587,45 +587,45 @@
         <field name="cashOnly" id="60" type="Flag" sinceVersion="3" description="YES: the command is rejected if it would borrow, as it is for a cash account"/>
     </sbe:message>
     <sbe:message name="CancelOrder" id="15" bourse:parameters="accountId orderId, accountId clientOrderId" description="Cancels one order">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="clientOrderId" id="2" type="FreeText" description="Client order id of the order if orderId has no value"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="clientOrderId" id="2" type="FreeText" description="Client order ID of the order if orderId has no value"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
-        <field name="orderId" id="4" type="OptionalLong" description="Id of the order, or no value to use the client order id"/>
+        <field name="orderId" id="4" type="OptionalLong" description="ID of the order, or no value to use the client order ID"/>
     </sbe:message>
     <sbe:message name="CancelAllOfAccount" id="16" bourse:parameters="accountId, accountId instrumentId, accountId instrumentId sides" description="Cancels an account's open orders, newest first">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="The account"/>
         <field name="instrumentId" id="3" type="OptionalInt" description="Instrument whose orders are cancelled, or no value for all instruments"/>
         <field name="sides" id="4" type="Sides" sinceVersion="3" description="BUY or SELL cancels only the orders of that side"/>
     </sbe:message>
     <sbe:message name="CancelAllOfInstrument" id="17" bourse:parameters="instrumentId, instrumentId sides" description="Cancels every open order of an instrument">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="sides" id="3" type="Sides" sinceVersion="3" description="BUY or SELL cancels only the orders of that side"/>
     </sbe:message>
     <sbe:message name="SetKillSwitch" id="18" bourse:parameters="accountId engaged" description="Engages or releases the kill switch of an account. Engaging it cancels all orders of the account and blocks new orders and withdrawals">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="The account"/>
         <field name="engaged" id="3" type="Flag" description="YES or NO"/>
     </sbe:message>
     <sbe:message name="Tick" id="19" description="Advances the time. Orders that are due expire, as they do before any other command">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
     </sbe:message>
     <sbe:message name="EndDay" id="20" description="Ends the trading day of all markets now. DAY orders expire and daily volumes restart from zero">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
     </sbe:message>
     <sbe:message name="MarkSnapshot" id="21" bourse:parameters="snapshotId" description="Marks a point in the log at which every replica takes a snapshot">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="snapshotId" id="2" type="int64" description="Id that the sender chooses for the snapshot"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="snapshotId" id="2" type="int64" description="ID that the sender chooses for the snapshot"/>
     </sbe:message>
     <sbe:message name="OfferVersion" id="55" bourse:parameters="node nodes offered" description="A node says which version of the rules and formats it can apply. When all nodes have offered a newer one within 15 s, the exchange switches to the lowest of them">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="node" id="2" type="int32" description="Number of the node, from 0"/>
         <field name="nodes" id="3" type="int32" description="Number of nodes of the exchange, 1 to 9"/>
         <field name="offered" id="4" type="int32" description="The version, which the header of this command has too"/>
     </sbe:message>
     <sbe:message name="AnnounceDeposit" id="22" bourse:parameters="accountId assetId amount reference, accountId assetId amount reference cost" description="Requests a deposit to a verified account. The amount is added when the transfer is PAID. It expires unless it is SENT within 7 days">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="amount" id="4" type="int64" description="Amount in the asset's smallest units, 1 or more"/>
@@ -633,27 +633,27 @@
         <field name="cost" id="6" type="int64" sinceVersion="3" description="What the deposited shares have cost together, in quote units of the asset's first instrument. 0 if it is not known"/>
     </sbe:message>
     <sbe:message name="ChangeTransfer" id="23" description="Moves a transfer from REQUESTED by APPROVED and SENT to PAID. Before it is SENT it can become REFUSED or CANCELLED, and once it is APPROVED it can become FAILED">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference of the transfer"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
-        <field name="transferId" id="4" type="int64" description="Id of the transfer"/>
+        <field name="transferId" id="4" type="int64" description="ID of the transfer"/>
         <field name="reason" id="5" type="FreeText" description="Reason for the change, or no value"/>
         <field name="state" id="6" type="TransferState" description="New state"/>
         <field name="padding" id="7" type="Padding7" description="Zero"/>
     </sbe:message>
-    <sbe:message name="CorrectTransfer" id="24" description="Corrects a transfer that was PAID, with a further transfer that refers to it and is PAID at once">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+    <sbe:message name="CorrectTransfer" id="24" description="Corrects a transfer that was PAID, with a further transfer that refers to it and is PAID immediately">
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="correctedReference" id="4" type="FreeText" description="Reference of the transfer that is corrected"/>
         <field name="padding" id="5" type="Padding4" description="Zero"/>
-        <field name="correctedId" id="6" type="int64" description="Id of the transfer that is corrected"/>
+        <field name="correctedId" id="6" type="int64" description="ID of the transfer that is corrected"/>
         <field name="amount" id="7" type="int64" description="Amount of the correction in the asset's smallest units, 1 or more"/>
         <field name="transferType" id="8" type="TransferType" description="Whether the correction adds to the account or takes from it"/>
         <field name="unlimited" id="9" type="Flag" sinceVersion="3" description="YES: the correction may reverse more than is left of the transfer. A sandbox sets balances in this way, and the gateway never sends it"/>
     </sbe:message>
-    <sbe:message name="SetApprovalLimit" id="25" bourse:parameters="assetId amount" description="Sets the sum of an asset that is approved at once for each account or firm, in each direction and on each day in UTC. Transfers of account 0 always wait for an operator">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+    <sbe:message name="SetApprovalLimit" id="25" bourse:parameters="assetId amount" description="Sets the sum of an asset that is approved immediately for each account or firm, in each direction and on each day in UTC. Transfers of account 0 always wait for an operator">
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="amount" id="2" type="int64" description="Maximum amount in the asset's smallest units. 0 approves nothing"/>
         <field name="assetId" id="3" type="int32" description="The asset"/>
     </sbe:message>
@@ -700,28 +700,28 @@
         <field name="activationPrice" id="70" type="int64" sinceVersion="3" description="The stop order is suspended until a trade reaches this price in ticks. Then it triggers, or begins to trail"/>
         <field name="ifTouched" id="71" type="int64" sinceVersion="3" description="1: a sell waits for a trade at its activation price or above, and a buy for one at it or below"/>
         <field name="fixedLimit" id="72" type="int64" sinceVersion="3" description="1: the limit of a trailing stop does not move with its stop price"/>
-        <field name="lenient" id="73" type="Flag" sinceVersion="3" description="YES: the client order id may be that of an order that has ended, and a fill-or-kill order that cannot be filled is accepted and cancelled"/>
+        <field name="lenient" id="73" type="Flag" sinceVersion="3" description="YES: the client order ID may be that of an order that has ended, and a fill-or-kill order that cannot be filled is accepted and cancelled"/>
     </sbe:message>
     <sbe:message name="SetCancelTimer" id="27" bourse:parameters="accountId connectionId timeout" description="Starts, restarts or removes a timer that cancels the orders of an account, or of one of its connections">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="connectionId" id="2" type="int64" description="Id that the sender chooses for a connection, or 0 for the dead man's switch of the account"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="connectionId" id="2" type="int64" description="ID that the sender chooses for a connection, or 0 for the dead man's switch of the account"/>
         <field name="timeout" id="3" type="OptionalLong" description="Time until the orders are cancelled in microseconds, up to a day. 0 cancels them now, and no value removes the timer"/>
         <field name="accountId" id="4" type="int32" description="The account"/>
         <field name="padding" id="5" type="Padding4" description="Zero"/>
     </sbe:message>
     <sbe:message name="SetFirm" id="60" bourse:parameters="name maxAccounts" description="Creates the firm with this name, or changes it. Its number stands for all its accounts in SetAccountLimits, SetKillSwitch, CancelAllOfAccount and SetCancelTimer">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="name" id="2" type="FreeText" description="Name of the firm"/>
         <field name="maxAccounts" id="3" type="int32" description="Maximum number of accounts that the firm can ever open"/>
     </sbe:message>
     <sbe:message name="OpenFirmAccount" id="61" bourse:parameters="firmId name block" description="Opens a verified account of a firm. The core assigns its number">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="name" id="2" type="FreeText" description="Name of the account, unique in the firm"/>
         <field name="firmId" id="3" type="int32" description="The firm"/>
         <field name="block" id="4" type="Flag" description="Whether the account trades for others and allocates its trades"/>
     </sbe:message>
     <sbe:message name="Allocate" id="62" bourse:parameters="accountId reference instrumentId side quantity receiverId" description="Passes trades of a block account on at their average price">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference of the allocation, unique in the block account"/>
         <field name="accountId" id="3" type="int32" description="The block account"/>
         <field name="quantity" id="4" type="int64" description="Quantity in lots"/>
@@ -730,15 +730,15 @@
         <field name="side" id="7" type="Side" description="Side of the trades"/>
     </sbe:message>
     <sbe:message name="EndGiveUp" id="63" description="Books, refuses or cancels a pending give-up">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference of the allocation, unique in the block account"/>
         <field name="accountId" id="3" type="int32" description="The block account"/>
-        <field name="allocationId" id="4" type="int64" description="Id of the allocation"/>
+        <field name="allocationId" id="4" type="int64" description="ID of the allocation"/>
         <field name="receiverId" id="5" type="int32" description="For BOOKED, an account of the receiving firm"/>
         <field name="state" id="6" type="AllocationState" description="New state"/>
     </sbe:message>
     <sbe:message name="AmendTrade" id="241" sinceVersion="3" description="Cancels or corrects a trade of this trading day or the one before. The core stores no trades, so the sender copies the trade from its two Executed">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="newPrice" id="2" type="int64" description="New price in ticks, or 0 to cancel the trade"/>
         <field name="newQuantity" id="3" type="int64" description="New quantity in lots, at most the one that was matched, or 0 to cancel the trade"/>
         <field name="matchId" id="4" type="int64" description="As in Executed"/>
@@ -761,7 +761,7 @@
         <field name="buyBaseFee" id="21" type="int64" description="Fee in base units in the buyer's Executed"/>
     </sbe:message>
     <sbe:message name="ScheduleAction" id="229" sinceVersion="3" description="Schedules a split, a cash dividend or a change of symbol, or lets it take effect now">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="amount" id="2" type="int64" description="Dividend for a lot, or from version 4 the cash-in-lieu price of a pre-split lot, in ten thousandths of a quote unit. Otherwise 0"/>
         <field name="symbol" id="3" type="Symbol" description="New symbol, otherwise only zero bytes"/>
         <field name="newShares" id="4" type="int32" description="A split gives this number of shares for oldShares, 1 to 10,000. Otherwise 0"/>
@@ -771,26 +771,26 @@
         <field name="kind" id="8" type="ActionKind" description="Kind of the action"/>
     </sbe:message>
     <sbe:message name="CancelAction" id="230" sinceVersion="3" bourse:parameters="actionId" description="Cancels a corporate action that has not taken effect">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="actionId" id="2" type="int64" description="Id of the action"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="actionId" id="2" type="int64" description="ID of the action"/>
     </sbe:message>
     <sbe:message name="SetWithdrawalFreeze" id="40" description="Freezes or releases withdrawals. While they are frozen, new ones are rejected, and open ones are neither approved nor sent">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="OptionalInt" description="The account or firm. No value means the whole market"/>
         <field name="frozen" id="3" type="Flag" description="YES or NO"/>
     </sbe:message>
     <sbe:message name="SetMarketHalt" id="90" bourse:parameters="halted" description="Halts all instruments, or resumes each in the phase that it had or that is now due">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="halted" id="2" type="Flag" description="YES or NO"/>
         <field name="immediately" id="20" type="Flag" sinceVersion="3" description="YES: continuous trading follows a halt without a reopening auction"/>
     </sbe:message>
     <sbe:message name="SeedAuctions" id="206" sinceVersion="3" bourse:parameters="first second" description="Sets the secret from which the random ends of auctions follow. The leader sends it once, and no output has it. Without a secret, auctions end on time">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="first" id="2" type="int64" description="64 random bits"/>
         <field name="second" id="3" type="int64" description="64 more random bits"/>
     </sbe:message>
     <sbe:message name="SetDurations" id="207" sinceVersion="3" description="Sets the durations of the auctions of an instrument that begin from now on. No value keeps a duration">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="auctionSeconds" id="3" type="OptionalInt" description="Length of a volatility auction, 1 to 3,600"/>
         <field name="extensionSeconds" id="4" type="OptionalInt" description="Time by which a far price extends an auction, 1 to 3,600"/>
@@ -799,7 +799,7 @@
         <field name="calmSeconds" id="7" type="OptionalInt" description="Time after a volatility auction in which the band starts no other, 0 to 86,400"/>
     </sbe:message>
     <sbe:message name="SetCircuitBreaker" id="209" sinceVersion="3" description="Sets the levels and times of the circuit breaker. No value keeps a setting">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="level1Bps" id="2" type="OptionalInt" description="Fall of the index in basis points that halts the market for a while, at least 1"/>
         <field name="level2Bps" id="3" type="OptionalInt" description="Greater fall that halts it once more"/>
         <field name="level3Bps" id="4" type="OptionalInt" description="Greatest fall, at most 10,000, which halts it for the rest of the day"/>
@@ -807,12 +807,12 @@
         <field name="cutoffSeconds" id="6" type="OptionalInt" description="Time before the scheduled close from which only level 3 halts, 0 to 86,400"/>
     </sbe:message>
     <sbe:message name="SetIndexMember" id="211" sinceVersion="3" bourse:parameters="instrumentId weight" description="Sets the weight of an instrument of market 0 in the index of the circuit breaker. An index without members halts nothing">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="weight" id="3" type="int32" description="1 to 1,000,000, or 0 to remove the instrument"/>
     </sbe:message>
     <sbe:message name="SetFeeSchedule" id="214" sinceVersion="3" description="Sets the fees for new orders of an account, or of the accounts of a firm that have no schedule. They replace the instruments' fees">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="minimum" id="2" type="int64" description="Smallest fee of an order in the asset's smallest units, or 0 for none"/>
         <field name="minimumAssetId" id="3" type="int32" description="Quote asset of the instruments to which the minimum and the fee per share apply, or 0 without both"/>
         <field name="makerPpm" id="4" type="int32" description="Maker fee in millionths of the value, -10,000 to 1,000,000. A negative one is a rebate"/>
@@ -822,27 +822,27 @@
         <field name="perShare" id="8" type="int64" description="Further fee for each whole share, in millionths of the asset's smallest unit"/>
     </sbe:message>
     <sbe:message name="HashBook" id="95" bourse:parameters="instrumentId" description="Hashes the best levels of an order book. Changes nothing">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
     </sbe:message>
     <sbe:message name="DelistInstrument" id="91" bourse:parameters="instrumentId" description="Delists an instrument permanently. Its orders are cancelled and it closes. Its number and symbol are not used again">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
     </sbe:message>
 
     <sbe:message name="ClaimSession" id="280" sinceVersion="3" description="Takes a FIX session, and creates it if it is new. Earlier claims can no longer write to it">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="owner" id="2" type="int64" description="Hash of the user"/>
         <field name="key" id="3" type="int64" description="Hash of the user and the name of the session"/>
-        <field name="importedId" id="4" type="int32" description="0 for a logon. For an import, the id that the session had in PostgreSQL"/>
+        <field name="importedId" id="4" type="int32" description="0 for a logon. For an import, the ID that the session had in PostgreSQL"/>
         <field name="maxSessions" id="5" type="int32" description="Sessions that the user may have"/>
     </sbe:message>
     <sbe:message name="WriteSession" id="281" sinceVersion="3" description="A part of an entry in the journal of a FIX session. A repeated part has no effect">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="epoch" id="2" type="int64" description="Number of the output that has answered the claim"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="epoch" id="2" type="int64" description="Number of the output that responded to the claim"/>
         <field name="sessionId" id="3" type="int32" description="The session"/>
         <field name="part" id="4" type="int32" description="Parts are numbered from 1 after each claim, and wrap around"/>
-        <field name="stream" id="5" type="int32" description="If the part is refused, the commands of this stream that directly follow it are skipped"/>
+        <field name="stream" id="5" type="int32" description="If the part is rejected, the commands of this stream that directly follow it are skipped"/>
         <field name="words" id="6" type="uint8" description="Number of words in data, at most 25"/>
         <field name="published" id="7" type="uint8" description="So many of the first words become an output. The core keeps the others"/>
         <field name="checkpoint" id="8" type="Flag" description="YES if the entry replaces all that the core keeps of the session"/>
@@ -850,34 +850,34 @@
         <field name="data" id="10" type="SessionWords" description="The words, followed by zeros"/>
     </sbe:message>
     <sbe:message name="ReadSession" id="282" sinceVersion="3" description="Returns up to 350 of the words that the core keeps of a FIX session. Changes nothing">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="epoch" id="2" type="int64" description="Number of the output that has answered the claim"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="epoch" id="2" type="int64" description="Number of the output that responded to the claim"/>
         <field name="sessionId" id="3" type="int32" description="The session"/>
         <field name="from" id="4" type="int32" description="Index of the first word"/>
     </sbe:message>
     <sbe:message name="ImportSessions" id="283" sinceVersion="3" description="Asks whether the FIX sessions of version 2 are still to be imported. It has an output only if they are">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="done" id="2" type="Flag" description="YES if all of them are imported now"/>
     </sbe:message>
     <sbe:message name="SetCapacities" id="100" description="Sets the maximum numbers of orders, accounts and holdings of the exchange. 0 keeps a maximum">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="orders" id="2" type="int32" description="Open orders of the exchange, up to 16,777,214"/>
         <field name="ordersPerSide" id="3" type="int32" description="Open orders on a side of an instrument, up to 4,194,304"/>
         <field name="ordersPerAccount" id="4" type="int32" description="Open orders of an account that has no limit of its own"/>
         <field name="accounts" id="5" type="int32" description="Accounts, including closed ones that ever had a balance, up to 4,194,303"/>
         <field name="holdings" id="6" type="int32" description="Assets and instruments that accounts ever had, without the first asset of each account, up to 67,108,864"/>
-        <field name="idsPerSecond" id="7" type="int32" description="New client order ids in a second"/>
-        <field name="idSeconds" id="8" type="int32" description="Seconds for which each client order id is remembered, up to 60"/>
+        <field name="idsPerSecond" id="7" type="int32" description="New client order IDs in a second"/>
+        <field name="idSeconds" id="8" type="int32" description="Seconds for which each client order ID is remembered, up to 60"/>
         <field name="padding" id="9" type="Padding4" description="Zero"/>
     </sbe:message>
     <sbe:message name="SetCalendar" id="80" bourse:parameters="marketId calendarId name" description="Sets the calendar of a market. Scheduled transitions that have not taken place yet are deleted">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="calendarId" id="2" type="int64" description="Id of the calendar"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
+        <field name="calendarId" id="2" type="int64" description="ID of the calendar"/>
         <field name="marketId" id="3" type="int32" description="The market, 0 to 255"/>
         <field name="name" id="4" type="CalendarName" description="Name of the calendar"/>
     </sbe:message>
-    <sbe:message name="ScheduleTransition" id="81" bourse:parameters="marketId time phase date endsDay" description="Schedules the next transition of a market. If its time has already passed, it takes place at once">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+    <sbe:message name="ScheduleTransition" id="81" bourse:parameters="marketId time phase date endsDay" description="Schedules the next transition of a market. If its time has already passed, it takes place immediately">
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="time" id="2" type="int64" description="Time in microseconds. It must be later than all transitions that were scheduled before"/>
         <field name="marketId" id="3" type="int32" description="The market"/>
         <field name="date" id="4" type="int32" description="Trading date in days since 1970. If the day ends, this is the date of that day"/>
@@ -885,7 +885,7 @@
         <field name="endsDay" id="6" type="Flag" description="Whether the trading day ends after the phase change"/>
     </sbe:message>
     <sbe:message name="OverrideDay" id="82" bourse:parameters="marketId action date by reason" description="Changes the trading day of a market for an operator">
-        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="correlationId" id="1" type="int64" description="ID that the sender chooses. Every output of the command contains it"/>
         <field name="by" id="2" type="int64" description="Additional time in microseconds for EXTEND, otherwise 0"/>
         <field name="marketId" id="3" type="int32" description="The market"/>
         <field name="date" id="4" type="int32" description="Date of the HOLIDAY in days since 1970, otherwise 0 for today"/>
@@ -896,13 +896,13 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="clientOrderId" id="5" type="FreeText" description="As in the command, or no value"/>
         <field name="accountId" id="6" type="int32" description="As in the command, or 0"/>
         <field name="orderId" id="7" type="int64" description="As in the command, or 0"/>
         <field name="instrumentId" id="8" type="int32" description="As in the command, or 0"/>
         <field name="allowed" id="9" type="int64" description="Allowed value in the units of the command for PRICE_COLLAR, ORDER_RATE and the reasons MAX_... and MIN_..., otherwise 0"/>
-        <field name="commandTemplateId" id="10" type="uint16" description="Template id of the command, or 0 without a complete header"/>
+        <field name="commandTemplateId" id="10" type="uint16" description="Template ID of the command, or 0 without a complete header"/>
         <field name="reason" id="11" type="RejectReason" description="Reason for the rejection"/>
         <field name="rule" id="12" type="uint8" sinceVersion="3" description="Code of the OrderRule that an order has broken. 0 if the reason stands for one rule only"/>
         <field name="field" id="13" type="FieldName" sinceVersion="3" description="The field that breaks the rule, or no value"/>
@@ -913,14 +913,14 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
     </sbe:message>
     <sbe:message name="KycChanged" id="103" bourse:topics="Account" description="The verification state of an account was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
         <field name="kyc" id="6" type="Kyc" description="New state"/>
     </sbe:message>
@@ -928,22 +928,22 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
     </sbe:message>
     <sbe:message name="TransferChanged" id="105" bourse:topics="Balance" description="A deposit or a withdrawal was made, or its state changed. The bank claims transfers that become APPROVED, and pays them">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="reference" id="5" type="FreeText" description="Reference of the transfer"/>
         <field name="accountId" id="6" type="int32" description="The account"/>
-        <field name="transferId" id="7" type="int64" description="Id of the transfer: the number of its first output, plus the offset of the timeline"/>
+        <field name="transferId" id="7" type="int64" description="ID of the transfer: the number of its first output, plus the offset of the timeline"/>
         <field name="amount" id="8" type="int64" description="Amount of the transfer in the asset's smallest units"/>
         <field name="available" id="9" type="int64" description="Available balance after the change"/>
         <field name="held" id="10" type="int64" description="Held balance after the change"/>
         <field name="requestTime" id="11" type="int64" description="Time of the transfer's first output in microseconds"/>
-        <field name="correctedId" id="12" type="int64" description="Id of the transfer that this one corrects, or 0"/>
+        <field name="correctedId" id="12" type="int64" description="ID of the transfer that this one corrects, or 0"/>
         <field name="destinationId" id="17" type="int64" description="Number of the destination of a withdrawal, or 0"/>
         <field name="reason" id="13" type="FreeText" description="Reason for the change, or no value"/>
         <field name="assetId" id="14" type="int32" description="The asset"/>
@@ -955,13 +955,13 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
         <field name="assetId" id="6" type="int32" description="The asset"/>
         <field name="amount" id="7" type="int64" description="Change of the total in the asset's smallest units, negative for a loss"/>
         <field name="available" id="8" type="int64" description="Available balance after the change"/>
         <field name="held" id="9" type="int64" description="Held balance after the change"/>
-        <field name="sourceId" id="10" type="int64" description="Id of the corporate action or of the match, or 0"/>
+        <field name="sourceId" id="10" type="int64" description="ID of the corporate action or of the match, or 0"/>
         <field name="instrumentId" id="11" type="int32" description="The instrument of the cause"/>
         <field name="cause" id="12" type="AdjustmentCause" description="Why the balance changed"/>
     </sbe:message>
@@ -969,7 +969,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="assetId" id="5" type="int32" description="Number of the asset"/>
         <field name="decimals" id="6" type="int32" description="Decimals of the asset"/>
         <field name="symbol" id="7" type="Symbol" description="Symbol of the asset"/>
@@ -978,7 +978,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="baseAssetId" id="6" type="int32" description="Asset that is traded"/>
         <field name="quoteAssetId" id="7" type="int32" description="Asset that buyers pay with"/>
@@ -994,7 +994,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="padding" id="6" type="Padding4" description="Zero"/>
         <field name="maxOrderQuantity" id="7" type="int64" description="Maximum quantity of an order in lots"/>
@@ -1010,7 +1010,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="minOrderValue" id="5" type="int64" description="Smallest value of an order and of the peak of an iceberg order in quote units, 0 for none"/>
         <field name="maxIcebergParts" id="6" type="int32" description="An iceberg order displays at least its quantity divided by this number, 1 to 1,000"/>
         <field name="maxTrailingStops" id="7" type="int32" description="Maximum number of trailing stops of an account, 0 to 1,000"/>
@@ -1040,7 +1040,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="tickDivisor" id="6" type="int32" description="Divides tickQuoteUnits from now on"/>
         <field name="factor" id="7" type="int32" description="New ticks in an earlier one, 1 or more. A reader multiplies all prices of the instrument by it"/>
@@ -1054,7 +1054,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
         <field name="maxOpenOrders" id="6" type="int32" description="Maximum number of open orders. 0 means the general maximum of SetCapacities"/>
         <field name="maxOrdersPerSecond" id="7" type="int32" description="Maximum number of place and replace commands in a second of the log's time"/>
@@ -1074,7 +1074,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="creditLimit" id="5" type="int64" description="The most that the account may borrow in money and shares, in units of its currency"/>
         <field name="oldCreditLimit" id="6" type="int64" description="Value before the command"/>
         <field name="accountId" id="7" type="int32" description="The account"/>
@@ -1085,7 +1085,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="minimumPerShare" id="5" type="int64" description="Least margin of a whole share that is owed, in quote units"/>
         <field name="oldMinimumPerShare" id="6" type="int64" description="Value before the command"/>
         <field name="instrumentId" id="7" type="int32" description="The instrument"/>
@@ -1102,7 +1102,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="markPrice" id="5" type="int64" description="Median of five recent trades of different minutes in ticks, or 0 for none"/>
         <field name="closingMark" id="6" type="int64" description="Mark price at the end of the last trading day in ticks, or 0 for none"/>
         <field name="marketPrice" id="8" type="int64" description="Price of the last trade, or a later reference price, in ticks, or 0 for none. Each execution changes it too"/>
@@ -1112,7 +1112,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="equity" id="5" type="int64" description="Equity in units of the currency: at the market prices for a margin call, and otherwise at the mark prices"/>
         <field name="maintenance" id="6" type="int64" description="Maintenance margin at the same prices"/>
         <field name="accountId" id="7" type="int32" description="The account"/>
@@ -1123,7 +1123,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="makerFeeBps" id="6" type="int32" description="Maker fee in basis points"/>
         <field name="takerFeeBps" id="7" type="int32" description="Taker fee in basis points"/>
@@ -1140,7 +1140,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="policy" id="6" type="MatchingPolicy" description="Decides which of the orders at one price trade"/>
         <field name="oldPolicy" id="7" type="MatchingPolicy" description="Value before the command"/>
@@ -1149,7 +1149,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="bandBps" id="6" type="int32" description="Half width of the price band in basis points"/>
         <field name="collarBps" id="7" type="int32" description="Half width of the collar in basis points"/>
@@ -1164,7 +1164,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="phase" id="6" type="Phase" description="New phase"/>
         <field name="byPriceBand" id="7" type="Flag" description="YES: the price band started a volatility auction, or this auction ended by time"/>
@@ -1173,15 +1173,15 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="clientOrderId" id="5" type="FreeText" description="Client order id, or no value"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="clientOrderId" id="5" type="FreeText" description="Client order ID, or no value"/>
         <field name="accountId" id="6" type="int32" description="The account"/>
         <field name="orderId" id="7" type="int64" description="The order"/>
         <field name="price" id="8" type="int64" description="Limit in ticks, or 0 for none"/>
         <field name="quantity" id="9" type="int64" description="Quantity in lots"/>
         <field name="stopPrice" id="10" type="int64" description="Stop price in ticks, or 0 for none"/>
         <field name="displayQuantity" id="11" type="int64" description="Maximum displayed quantity in lots, or 0 for everything"/>
-        <field name="minimumQuantity" id="12" type="int64" description="Minimum quantity in lots that had to trade at once, or 0 for none"/>
+        <field name="minimumQuantity" id="12" type="int64" description="Minimum quantity in lots that had to trade immediately, or 0 for none"/>
         <field name="expireTime" id="13" type="int64" description="Expiry time in microseconds, or 0 for none"/>
         <field name="funds" id="14" type="int64" description="Funds in quote units, or 0 for none"/>
         <field name="held" id="15" type="int64" description="Held amount, in quote units for a buy and in base units for a sell"/>
@@ -1197,7 +1197,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="matchId" id="5" type="int64" description="Number of the match, from 1, plus the offset of the timeline. Both sides have the same number"/>
         <field name="orderId" id="6" type="int64" description="The order"/>
         <field name="accountId" id="7" type="int32" description="The account"/>
@@ -1212,13 +1212,13 @@
         <field name="liquidity" id="16" type="Liquidity" description="Maker, taker or auction"/>
         <field name="baseFee" id="17" type="int64" sinceVersion="3" description="Fee in base units of a buy that pays in the received asset. It goes to account 0, and the buyer gets that much less. The field fee is 0 then"/>
     </sbe:message>
-    <sbe:message name="TradeAmended" id="242" sinceVersion="3" bourse:topics="Trade" description="One side of a trade that was cancelled or corrected. The changes of the balances came before. The buyer's output is first, and the seller's follows at once. The order does not change">
+    <sbe:message name="TradeAmended" id="242" sinceVersion="3" bourse:topics="Trade" description="One side of a trade that was cancelled or corrected. The changes of the balances came before. The buyer's output is first, and the seller's follows immediately. The order does not change">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="amendmentId" id="5" type="int64" description="Number of the output, plus the offset of the timeline"/>
-        <field name="previousId" id="6" type="int64" description="Id of this side's last correction, or else of its execution"/>
+        <field name="previousId" id="6" type="int64" description="ID of this side's last correction, or else of its execution"/>
         <field name="executionId" id="7" type="int64" description="Number of this side's Executed, plus the offset of its timeline"/>
         <field name="matchId" id="8" type="int64" description="As in Executed"/>
         <field name="tradeTime" id="9" type="int64" description="Timestamp of Executed"/>
@@ -1248,8 +1248,8 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="clientOrderId" id="5" type="FreeText" description="Client order id, or no value"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="clientOrderId" id="5" type="FreeText" description="Client order ID, or no value"/>
         <field name="accountId" id="6" type="int32" description="The account"/>
         <field name="orderId" id="7" type="int64" description="The order"/>
         <field name="quantity" id="8" type="int64" description="Cancelled quantity in lots"/>
@@ -1263,7 +1263,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="orderId" id="5" type="int64" description="The order"/>
         <field name="accountId" id="6" type="int32" description="The account"/>
         <field name="instrumentId" id="7" type="int32" description="The instrument"/>
@@ -1281,7 +1281,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="orderId" id="5" type="int64" description="The order"/>
         <field name="accountId" id="6" type="int32" description="The account"/>
         <field name="instrumentId" id="7" type="int32" description="The instrument"/>
@@ -1295,7 +1295,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="orderId" id="5" type="int64" description="The order"/>
         <field name="highestPrice" id="6" type="int64" description="In ticks, or 0 if the order can pay no price"/>
         <field name="instrumentId" id="7" type="int32" description="The instrument"/>
@@ -1304,7 +1304,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="orderId" id="5" type="int64" description="The order"/>
         <field name="accountId" id="6" type="int32" description="The account"/>
         <field name="instrumentId" id="7" type="int32" description="The instrument"/>
@@ -1314,7 +1314,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="accountId" id="5" type="int32" description="The account, or 0"/>
         <field name="instrumentId" id="6" type="int32" description="The instrument, or 0"/>
         <field name="orders" id="7" type="int64" description="Number of cancelled orders"/>
@@ -1325,7 +1325,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
         <field name="engaged" id="6" type="Flag" description="YES or NO"/>
     </sbe:message>
@@ -1333,7 +1333,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="orders" id="5" type="int64" description="Number of expired DAY orders"/>
         <field name="marketId" id="6" type="int32" description="The market"/>
         <field name="date" id="7" type="int32" description="Trading date that ended in days since 1970, or 0 without a calendar"/>
@@ -1342,7 +1342,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="padding" id="6" type="Padding4" description="Zero"/>
         <field name="price" id="7" type="int64" description="Clearing price in ticks, or 0 if nothing traded"/>
@@ -1352,7 +1352,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="topHash" id="6" type="int32" description="Hash of the best 5 levels of each side"/>
         <field name="deepHash" id="7" type="int32" description="Hash of the best 50 levels of each side"/>
@@ -1362,15 +1362,15 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="snapshotId" id="5" type="int64" description="Id of the snapshot in the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="snapshotId" id="5" type="int64" description="ID of the snapshot in the command"/>
         <field name="stateHash" id="6" type="int64" description="Hash of the complete state of the core after this output"/>
     </sbe:message>
     <sbe:message name="VersionOffered" id="170" bourse:topics="None" description="A node can apply a version">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="node" id="5" type="int32" description="Number of the node"/>
         <field name="offered" id="6" type="int32" description="The version"/>
     </sbe:message>
@@ -1378,15 +1378,15 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="previous" id="5" type="int32" description="The version until now"/>
         <field name="inForce" id="6" type="int32" description="The version from now on"/>
     </sbe:message>
-    <sbe:message name="ApprovalLimitSet" id="124" bourse:topics="Rule" description="The amount up to which transfers of an asset are approved at once was set">
+    <sbe:message name="ApprovalLimitSet" id="124" bourse:topics="Rule" description="The amount up to which transfers of an asset are approved immediately was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="amount" id="5" type="int64" description="Maximum amount in the asset's smallest units, or 0 for none"/>
         <field name="oldAmount" id="6" type="int64" description="Value before the command"/>
         <field name="assetId" id="7" type="int32" description="The asset"/>
@@ -1395,7 +1395,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="orderId" id="5" type="int64" description="The order"/>
         <field name="amount" id="6" type="int64" description="Amount in quote units from which the core calculates the quantity"/>
         <field name="ocoStopPrice" id="7" type="int64" description="One-cancels-other: stop price in ticks at which the stop leg replaces the limit leg"/>
@@ -1406,7 +1406,7 @@
         <field name="stopLossPrice" id="12" type="int64" description="Bracket: stop price of the exit order in ticks"/>
         <field name="stopLossLimitPrice" id="13" type="int64" description="Bracket: limit of the exit order after its stop price in ticks"/>
         <field name="connectionId" id="14" type="int64" description="Connection whose cancel timer cancels the order"/>
-        <field name="parentId" id="15" type="int64" description="For an exit order, the id of its bracket order"/>
+        <field name="parentId" id="15" type="int64" description="For an exit order, the ID of its bracket order"/>
         <field name="sellShort" id="49" type="Flag" sinceVersion="3" description="Whether the order is a short sale"/>
         <field name="triggerAtOnce" id="16" type="Flag" sinceVersion="3" description="Whether the stop order was allowed to trigger on arrival"/>
         <field name="selfTradeScope" id="17" type="SelfTradeScope" sinceVersion="3" description="Whose orders self-trade prevention avoids"/>
@@ -1422,7 +1422,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="price" id="5" type="int64" description="Price in ticks"/>
         <field name="quantity" id="6" type="int64" description="Quantity in lots"/>
     </sbe:message>
@@ -1430,7 +1430,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="orderId" id="5" type="int64" description="The order"/>
         <field name="displayQuantity" id="6" type="int64" description="New peak of an iceberg order in lots"/>
         <field name="expireTime" id="7" type="int64" description="New expiry time of a GTD order in microseconds"/>
@@ -1444,9 +1444,9 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="quantity" id="5" type="int64" description="Quantity of the order in lots"/>
-        <field name="filled" id="6" type="int64" description="Quantity that would trade at once in lots"/>
+        <field name="filled" id="6" type="int64" description="Quantity that would trade immediately in lots"/>
         <field name="remaining" id="7" type="int64" description="Quantity that would stay open in lots. The rest would be cancelled"/>
         <field name="value" id="8" type="int64" description="Value of the trades in quote units, without fee"/>
         <field name="fee" id="9" type="int64" description="Fee of the trades in quote units"/>
@@ -1458,8 +1458,8 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="connectionId" id="5" type="int64" description="Id that the sender chooses for a connection, or 0 for the dead man's switch of the account"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="connectionId" id="5" type="int64" description="ID that the sender chooses for a connection, or 0 for the dead man's switch of the account"/>
         <field name="cancelTime" id="6" type="int64" description="Time at which the orders are cancelled in microseconds, or 0 if the timer was removed"/>
         <field name="accountId" id="7" type="int32" description="The account"/>
     </sbe:message>
@@ -1467,21 +1467,21 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="orders" id="5" type="int32" description="Open orders of the exchange"/>
         <field name="ordersPerSide" id="6" type="int32" description="Open orders on a side of an instrument"/>
         <field name="ordersPerAccount" id="7" type="int32" description="Open orders of an account that has no limit of its own"/>
         <field name="accounts" id="8" type="int32" description="Accounts, including closed ones that ever had a balance"/>
         <field name="holdings" id="9" type="int32" description="Assets and instruments that accounts ever had, without the first asset of each account"/>
-        <field name="idsPerSecond" id="10" type="int32" description="New client order ids in a second"/>
-        <field name="idSeconds" id="11" type="int32" description="Seconds for which each client order id is remembered"/>
+        <field name="idsPerSecond" id="10" type="int32" description="New client order IDs in a second"/>
+        <field name="idSeconds" id="11" type="int32" description="Seconds for which each client order ID is remembered"/>
         <field name="padding" id="12" type="Padding4" description="Zero"/>
     </sbe:message>
     <sbe:message name="CalendarSet" id="85" bourse:topics="Rule" description="The calendar of a market was set. Its scheduled transitions were deleted">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="marketId" id="5" type="int32" description="The market"/>
         <field name="name" id="6" type="CalendarName" description="Name of the calendar"/>
     </sbe:message>
@@ -1489,7 +1489,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="time" id="5" type="int64" description="Time of the transition in microseconds"/>
         <field name="marketId" id="6" type="int32" description="The market"/>
         <field name="date" id="7" type="int32" description="Trading date in days since 1970"/>
@@ -1500,7 +1500,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="by" id="5" type="int64" description="Additional time in microseconds for EXTEND, otherwise 0"/>
         <field name="marketId" id="6" type="int32" description="The market"/>
         <field name="date" id="7" type="int32" description="Date of the changed day in days since 1970"/>
@@ -1511,7 +1511,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="time" id="5" type="int64" description="Time of the transition in microseconds"/>
         <field name="marketId" id="6" type="int32" description="The market"/>
         <field name="date" id="7" type="int32" description="Trading date in days since 1970"/>
@@ -1522,9 +1522,9 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="exchangeId" id="5" type="int64" description="Id of the exchange, which is that of its first timeline"/>
-        <field name="timelineId" id="6" type="int64" description="Random id of the timeline"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="exchangeId" id="5" type="int64" description="ID of the exchange, which is that of its first timeline"/>
+        <field name="timelineId" id="6" type="int64" description="Random ID of the timeline"/>
         <field name="fork" id="7" type="int64" description="Last output of the timeline before, or 0. Outputs of that timeline with higher numbers are lost"/>
         <field name="number" id="8" type="int32" description="Number of the timeline"/>
     </sbe:message>
@@ -1532,7 +1532,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="accountId" id="5" type="OptionalInt" description="The account or firm. No value means the whole market"/>
         <field name="frozen" id="6" type="Flag" description="YES or NO"/>
         <field name="wasFrozen" id="7" type="Flag" description="Value before the command"/>
@@ -1541,7 +1541,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instruments" id="5" type="int32" description="Number of instruments whose phase changed"/>
         <field name="halted" id="6" type="Flag" description="YES or NO"/>
         <field name="wasHalted" id="7" type="Flag" description="Value before the command"/>
@@ -1550,7 +1550,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="auctionSeconds" id="6" type="int32" description="Length of a volatility auction, 1 to 3,600"/>
         <field name="extensionSeconds" id="7" type="int32" description="Time by which a far price extends an auction, 1 to 3,600"/>
@@ -1567,7 +1567,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="level1Bps" id="5" type="int32" description="Fall of the index in basis points that halts the market for a while, at least 1"/>
         <field name="level2Bps" id="6" type="int32" description="Greater fall that halts it once more"/>
         <field name="level3Bps" id="7" type="int32" description="Greatest fall, at most 10,000, which halts it for the rest of the day"/>
@@ -1583,7 +1583,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="weight" id="6" type="int32" description="The weight, or 0 if it is no member"/>
         <field name="oldWeight" id="7" type="int32" description="Value before the command"/>
@@ -1592,7 +1592,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="resumeTime" id="5" type="int64" description="End of a halt of level 1 or 2 in microseconds, otherwise 0"/>
         <field name="changeBps" id="6" type="int32" description="Change of the index since the previous close in basis points, rounded towards 0"/>
         <field name="level" id="7" type="int32" description="Highest level that has halted the market today, or 0"/>
@@ -1602,7 +1602,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="minimum" id="5" type="int64" description="Smallest fee of an order in the asset's smallest units, or 0 for none"/>
         <field name="minimumAssetId" id="6" type="int32" description="Quote asset of the instruments to which the minimum and the fee per share apply, or 0 without both"/>
         <field name="makerPpm" id="7" type="int32" description="Maker fee in millionths of the value, -10,000 to 1,000,000. A negative one is a rebate"/>
@@ -1621,7 +1621,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="padding" id="6" type="Padding4" description="Zero"/>
         <field name="orders" id="7" type="int64" description="Number of cancelled orders"/>
@@ -1630,8 +1630,8 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="actionId" id="5" type="int64" description="Id of the action"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="actionId" id="5" type="int64" description="ID of the action"/>
         <field name="amount" id="6" type="int64" description="Dividend for a lot, or from version 4 the cash-in-lieu price of a pre-split lot, in ten thousandths of a quote unit. Otherwise 0"/>
         <field name="symbol" id="7" type="Symbol" description="New symbol, otherwise only zero bytes"/>
         <field name="newShares" id="8" type="int32" description="A split gives this number of shares for oldShares, 1 to 10,000. Otherwise 0"/>
@@ -1649,8 +1649,8 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="actionId" id="5" type="int64" description="Id of the action"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="actionId" id="5" type="int64" description="ID of the action"/>
         <field name="priceCut" id="6" type="int64" description="Ticks by which a dividend lowers prices, 0 for a split"/>
         <field name="lastPrice" id="7" type="int64" description="Adjusted price of the last trade in ticks, 0 for none"/>
         <field name="marketPrice" id="8" type="int64" description="Adjusted market price in ticks, 0 for none"/>
@@ -1663,9 +1663,9 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="orderId" id="5" type="int64" description="Id of the order"/>
-        <field name="actionId" id="6" type="int64" description="Id of the action"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="orderId" id="5" type="int64" description="ID of the order"/>
+        <field name="actionId" id="6" type="int64" description="ID of the action"/>
         <field name="price" id="7" type="int64" description="Limit in ticks"/>
         <field name="stopPrice" id="8" type="int64" description="Stop price that the order waits for in ticks, also that of a one-cancels-other order"/>
         <field name="quantity" id="9" type="int64" description="Total quantity in lots. What was filled counts in new shares too"/>
@@ -1686,7 +1686,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="name" id="5" type="FreeText" description="Name of the firm"/>
         <field name="firmId" id="6" type="int32" description="Number of the firm, which no account has"/>
         <field name="maxAccounts" id="7" type="int32" description="Maximum number of accounts"/>
@@ -1695,7 +1695,7 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="name" id="5" type="FreeText" description="Name of the account"/>
         <field name="firmId" id="6" type="int32" description="The firm"/>
         <field name="accountId" id="7" type="int32" description="The account"/>
@@ -1705,10 +1705,10 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="reference" id="5" type="FreeText" description="Reference of the allocation, unique in the block account"/>
         <field name="accountId" id="6" type="int32" description="The block account"/>
-        <field name="allocationId" id="7" type="int64" description="Id of the allocation: the number of its first output, plus the offset of the timeline"/>
+        <field name="allocationId" id="7" type="int64" description="ID of the allocation: the number of its first output, plus the offset of the timeline"/>
         <field name="quantity" id="8" type="int64" description="Quantity in lots"/>
         <field name="value" id="9" type="int64" description="Value in quote units without fee"/>
         <field name="fee" id="10" type="int64" description="Fee of the trades in quote units"/>
@@ -1721,8 +1721,8 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="allocationId" id="5" type="int64" description="Id of the allocation"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="allocationId" id="5" type="int64" description="ID of the allocation"/>
         <field name="quantity" id="6" type="int64" description="Quantity in lots"/>
         <field name="value" id="7" type="int64" description="Value in quote units without fee"/>
         <field name="fee" id="8" type="int64" description="Fee in quote units, negative for the block account"/>
@@ -1735,20 +1735,20 @@
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="epoch" id="5" type="int64" description="Number of the output that has answered the claim"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
+        <field name="epoch" id="5" type="int64" description="Number of the output that responded to the claim"/>
         <field name="entryOutput" id="6" type="int64" description="The output that has confirmed the last entry, or 0"/>
         <field name="sessionId" id="7" type="int32" description="The session"/>
         <field name="part" id="8" type="int32" description="The last part that was taken"/>
         <field name="kept" id="9" type="int32" description="Number of words that the core keeps"/>
-        <field name="stream" id="10" type="int32" description="The stream that a refused part has named, or 0"/>
+        <field name="stream" id="10" type="int32" description="The stream that a rejected part named, or 0"/>
         <field name="result" id="11" type="SessionResult" description="What has happened"/>
     </sbe:message>
     <sbe:message name="SessionData" id="285" sinceVersion="3" bourse:topics="None" description="Words of a FIX session">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
-        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation ID of the command"/>
         <field name="sessionId" id="5" type="int32" description="The session"/>
         <field name="words" id="6" type="uint8" description="Number of words in data, at most 25"/>
         <field name="published" id="7" type="Flag" description="YES for words of WriteSession, NO for those of ReadSession"/>

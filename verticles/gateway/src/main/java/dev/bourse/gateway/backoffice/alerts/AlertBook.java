@@ -153,7 +153,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
         }
         Delivery before = firing.delivery();
         if (before.attempts() > RETRY_MILLIS.size()) {
-            return change(firing.id(), each -> failed(each, "No answer"));
+            return change(firing.id(), each -> failed(each, "No response"));
         }
         Delivery begun = new Delivery(Status.PENDING, before.attempts() + 1, now + LEASE_MILLIS, before.result());
         return counted(now).change(firing.id(), each -> each.with(begun));

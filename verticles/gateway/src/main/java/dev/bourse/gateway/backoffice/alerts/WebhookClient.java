@@ -171,7 +171,7 @@ final class WebhookClient {
     private static String reason(Throwable failure) {
         return switch (failure) {
             case Problem refused -> refused.detail();
-            case TimeoutException _ -> "No answer in time";
+            case TimeoutException _ -> "Timed out";
             case SSLException _ -> "No trusted certificate";
             default -> "No connection";
         };

@@ -110,7 +110,7 @@ class AlertBookTest {
         }
 
         assertThat(book.firings().getFirst().delivery())
-                .isEqualTo(new Firing.Delivery(Firing.Status.FAILED, 6, 0, "No answer"));
+                .isEqualTo(new Firing.Delivery(Firing.Status.FAILED, 6, 0, "No response"));
     }
 
     @Test
