@@ -1,5 +1,8 @@
 package dev.bourse.platform.access;
 
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -26,6 +29,15 @@ public enum Role {
     /** The role's name in the protocol, such as {@code trader}. */
     public String wireName() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the 403 error for an endpoint that allows only the roles with these names. */
+    public Problem forbidden(List<String> allowed) {
+        String requirement = allowed.equals(List.of(PUBLIC.wireName()))
+                ? "must be called without credentials"
+                : "requires " + String.join(" or ", allowed);
+        return Problem.of(
+                ErrorCode.NOT_ALLOWED, "The " + wireName() + " role cannot use this endpoint, which " + requirement);
     }
 
     /** The role with this name in the protocol. Empty if a user cannot have it. */

@@ -222,18 +222,8 @@ public final class Contract {
     public void authorize(String id, Role role) {
         List<String> roles = Objects.requireNonNull(operations.get(id)).roles();
         if (!roles.contains(role.wireName())) {
-            throw forbidden(role, roles);
+            throw role.forbidden(roles);
         }
-    }
-
-    /** Returns the 403 response for a role that is not among an operation's {@code x-roles}. */
-    public static Problem forbidden(Role role, List<String> roles) {
-        String requirement = roles.equals(List.of(Role.PUBLIC.wireName()))
-                ? "must be called without credentials"
-                : "requires " + String.join(" or ", roles);
-        return Problem.of(
-                ErrorCode.NOT_ALLOWED,
-                "The " + role.wireName() + " role cannot use this endpoint, which " + requirement);
     }
 
     Collection<Operation> operations() {

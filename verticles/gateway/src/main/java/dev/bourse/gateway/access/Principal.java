@@ -2,7 +2,6 @@ package dev.bourse.gateway.access;
 
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Scope;
-import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.request.Call;
@@ -57,7 +56,7 @@ public record Principal(String user, Role role, String credential, Set<Scope> sc
             throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "This endpoint requires a session or a signed request")
                     .field("Authorization");
         }
-        throw Contract.forbidden(role, call.roles().stream().map(Role::wireName).toList());
+        throw role.forbidden(call.roles().stream().map(Role::wireName).toList());
     }
 
     private void checkScope(Call call) {
