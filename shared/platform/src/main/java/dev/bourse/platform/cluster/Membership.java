@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
+import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
@@ -59,6 +60,7 @@ public final class Membership {
     /** Repeats a call if a member left in the meantime. */
     private static final Retry RETRY = new Retry(Duration.ofMillis(500), Duration.ofMillis(500), Integer.MAX_VALUE);
 
+    private static final int JOIN_ATTEMPTS = 5;
     private static final long ANNOUNCE_SECONDS = 5;
     /**
      * Short timeouts, so that the event bus reconnects soon after a network partition. By default, it waits 60 s for a
@@ -235,8 +237,7 @@ public final class Membership {
     private static HazelcastInstance start(
             ClusterOptions options, ProcessIdentity identity, QuorumCheck quorumCheck, PauseDetector pauseDetector) {
         try {
-            return Hazelcast.newHazelcastInstance(
-                    HazelcastConfiguration.of(options, identity, quorumCheck, pauseDetector));
+            return startWithRetries(HazelcastConfiguration.of(options, identity, quorumCheck, pauseDetector));
         } catch (HazelcastException | IllegalStateException failure) {
             Throwable root = failure;
             while (root.getCause() != null) {
@@ -247,6 +248,18 @@ public final class Membership {
                             + ", check --cluster.host, --cluster.port and cluster.xml",
                     failure);
         }
+    }
+
+    /** A cluster rejects new members for a moment while it merges after a network partition. */
+    private static HazelcastInstance startWithRetries(Config config) {
+        for (int attempt = 1; attempt < JOIN_ATTEMPTS; attempt++) {
+            try {
+                return Hazelcast.newHazelcastInstance(config);
+            } catch (IllegalStateException rejected) {
+                LOG.warn("cannot join the cluster, retrying: {}", rejected.getMessage());
+            }
+        }
+        return Hazelcast.newHazelcastInstance(config);
     }
 
     private static VertxOptions vertxOptions(HazelcastInstance hazelcast) {

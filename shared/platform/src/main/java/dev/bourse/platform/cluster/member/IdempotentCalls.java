@@ -15,9 +15,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Runs idempotent calls of the cluster, and repeats unanswered ones after a member dies. Hazelcast would wait for the
- * backup on the dead member for one to two seconds, and the partition would stall. The first answer counts. Safe for
- * all threads.
+ * Runs idempotent cluster calls, and retries pending ones so that their partition does not stall. Hazelcast would wait
+ * one to two seconds for the backup on a dead member, and two minutes for a request that was lost with its connection.
+ * The first response counts. Thread-safe.
  */
 public final class IdempotentCalls {
     /**
@@ -26,14 +26,18 @@ public final class IdempotentCalls {
      */
     private static final long[] REPEAT_MILLIS = {25, 100, 400};
 
+    private static final long OVERDUE_MILLIS = 5_000;
+
     private final Vertx vertx;
     private final Set<Call<?>> unanswered = Collections.synchronizedSet(new LinkedHashSet<>());
+
+    private List<Call<?>> pendingAtLastCheck = List.of();
 
     IdempotentCalls(Vertx vertx) {
         this.vertx = vertx;
     }
 
-    /** Creates an instance that repeats calls when this member detects the death of another one. */
+    /** Creates an instance that retries when another member dies or a call is overdue. */
     public static IdempotentCalls of(Vertx vertx, HazelcastInstance hazelcast) {
         IdempotentCalls calls = new IdempotentCalls(vertx);
         hazelcast.getCluster().addMembershipListener(new MembershipAdapter() {
@@ -44,6 +48,7 @@ public final class IdempotentCalls {
                 }
             }
         });
+        vertx.setPeriodic(OVERDUE_MILLIS, timer -> calls.repeatOverdue());
         return calls;
     }
 
@@ -58,6 +63,12 @@ public final class IdempotentCalls {
     /** Repeats all calls that have no answer yet, the oldest first. */
     void repeatUnanswered() {
         List.copyOf(unanswered).forEach(Call::attempt);
+    }
+
+    /** Retries the calls that were already pending at the previous check. Called by one timer. */
+    void repeatOverdue() {
+        pendingAtLastCheck.stream().filter(unanswered::contains).forEach(Call::attempt);
+        pendingAtLastCheck = List.copyOf(unanswered);
     }
 
     private final class Call<T> {

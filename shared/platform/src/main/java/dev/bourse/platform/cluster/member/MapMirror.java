@@ -1,18 +1,22 @@
 package dev.bourse.platform.cluster.member;
 
 import com.hazelcast.core.EntryEvent;
+import com.hazelcast.core.OperationTimeoutException;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.EntryRemovedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.map.listener.MapListener;
+import dev.bourse.platform.bus.Retry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #reload} corrects the copy if events may have been lost, such as after a split. Safe for all threads.
  */
 public final class MapMirror<K, V> {
+    private static final Retry RETRY = new Retry(Duration.ofMillis(100), Duration.ofMillis(100), 3);
+
     private final Vertx vertx;
     private final IMap<K, V> map;
     private final Listener<K, V> listener;
@@ -45,28 +51,30 @@ public final class MapMirror<K, V> {
 
     /** Starts to follow the map. Completes when the copy is complete. */
     public Future<Void> start() {
-        return vertx.executeBlocking(
-                () -> {
-                    map.addEntryListener(new Events(), true);
-                    load();
-                    return null;
-                },
-                false);
+        // A retry may register a second listener, whose duplicate events change nothing.
+        return withRetries(() -> {
+            map.addEntryListener(new Events(), true);
+            load();
+        });
     }
 
     /** Loads the map again. Completes when the copy is complete. */
     public Future<Void> reload() {
-        return vertx.executeBlocking(
-                () -> {
-                    load();
-                    return null;
-                },
-                false);
+        return withRetries(this::load);
     }
 
     /** A live view of the copy. */
     public Map<K, V> entries() {
         return entries;
+    }
+
+    /** Hazelcast does not resend a request that was lost with its connection, but lets it time out. */
+    private Future<Void> withRetries(Runnable request) {
+        return RETRY.call(
+                        vertx,
+                        OperationTimeoutException.class::isInstance,
+                        () -> vertx.executeBlocking(Executors.callable(request), false))
+                .mapEmpty();
     }
 
     private void load() {

@@ -72,4 +72,19 @@ class IdempotentCallsTest {
         calls.repeatUnanswered();
         assertThat(attempts).hasSize(3);
     }
+
+    @Test
+    void aCallThatIsPendingAtTwoChecksIsRetriedWhileAllMembersAreAlive() {
+        Future<String> response = call();
+        calls.repeatOverdue();
+        assertThat(attempts).hasSize(1);
+
+        calls.repeatOverdue();
+        attempts.get(1).complete("retry");
+
+        assertThat(response.await()).isEqualTo("retry");
+        awaitHandlers();
+        calls.repeatOverdue();
+        assertThat(attempts).hasSize(2);
+    }
 }
