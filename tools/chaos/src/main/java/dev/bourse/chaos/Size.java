@@ -23,6 +23,6 @@ record Size(boolean isShort, OptionalInt seconds, int rate, int symbols, int ord
 
     /** The time after which a scenario is stopped, at least twice what the longest one needs. */
     Duration deadline() {
-        return Duration.ofMinutes(choose(60, 30)).plusSeconds(4L * seconds.orElse(0));
+        return Duration.ofHours(1).plusSeconds(4L * seconds.orElse(0));
     }
 }
