@@ -62,35 +62,24 @@
     <backup-count>1</backup-count>
   </map>
 
-  <!-- Bourse: members of each group, and instruments. After a network partition, the newer entry is kept. -->
+  <!-- Bourse: members of each group. After a network partition, the newer entry is kept. -->
   <map name="bourse.*">
     <backup-count>1</backup-count>
     <per-entry-stats-enabled>true</per-entry-stats-enabled>
     <merge-policy batch-size="100">LatestUpdateMergePolicy</merge-policy>
   </map>
 
-  <!-- Bourse: partition leases and counters. After a network partition, the higher epoch and the higher number are kept. -->
+  <!-- Bourse: partition leases. After a network partition, the higher epoch is kept. -->
   <map name="bourse.leases">
     <backup-count>0</backup-count>
     <async-backup-count>1</async-backup-count>
     <per-entry-stats-enabled>true</per-entry-stats-enabled>
     <merge-policy batch-size="100">dev.bourse.platform.cluster.ownership.HighestMergePolicy</merge-policy>
   </map>
-  <map name="bourse.counters">
-    <backup-count>1</backup-count>
-    <per-entry-stats-enabled>true</per-entry-stats-enabled>
-    <merge-policy batch-size="100">dev.bourse.platform.cluster.ownership.HighestMergePolicy</merge-policy>
-  </map>
 
-  <!-- Bourse: logs and checkpoints, from which the next owner of a partition continues. They are stored as objects, so
-       that an append does not copy them. After a network partition, those of the smaller side are dropped. -->
+  <!-- Bourse: the replay logs. They are stored as objects, so that an append does not copy them. If one is lost or
+       outdated, its owner loads it again from the members' disks. -->
   <map name="bourse.log.*">
-    <in-memory-format>OBJECT</in-memory-format>
-    <backup-count>1</backup-count>
-    <statistics-enabled>false</statistics-enabled>
-    <merge-policy batch-size="100">DiscardMergePolicy</merge-policy>
-  </map>
-  <map name="bourse.checkpoints.*">
     <in-memory-format>OBJECT</in-memory-format>
     <backup-count>1</backup-count>
     <statistics-enabled>false</statistics-enabled>

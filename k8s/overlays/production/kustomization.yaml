@@ -5,12 +5,12 @@ kind: Kustomization
 namespace: bourse-production
 resources:
   - ../../base
-  - zones.yaml
 components:
   - ../../components/marketdata
   - ../../components/reporting
   - ../../components/fix
   - ../../components/backup
+  - ../../components/zones
   - ../../components/market
 replicas:
   - name: bourse-data
@@ -27,7 +27,6 @@ configMapGenerator:
   - name: bourse-settings
     behavior: merge
     literals:
-      - BOURSE_CLUSTER_BACKUP_APART=zone
       # Number of members with data: see docs/operate/operations.md, network partitions.
       - BOURSE_CLUSTER_SIZE=9
       - BOURSE_CLUSTER_MINIMUM=5

@@ -9,6 +9,7 @@ components:
   - ../../components/reporting
   - ../../components/fix
   - ../../components/backup
+  - ../../components/zones
   - ../../components/market
 replicas:
   - name: bourse-data
@@ -27,3 +28,11 @@ configMapGenerator:
       - BOURSE_LOG_FOLDERS=6
 patches:
   - path: two-web-pods.yaml
+  # A ClusterRoleBinding has no namespace, so this one must not replace production's.
+  - target:
+      kind: ClusterRoleBinding
+      name: bourse-zones
+    patch: |-
+      - op: replace
+        path: /metadata/name
+        value: bourse-staging-zones

@@ -20,6 +20,7 @@ const FOR_MACHINES: Readonly<Record<string, string>> = {
   sendNews: 'A vendor sends news with its own key',
   postTicks: 'A vendor sends ticks, on a port of its own',
   cluster: MANAGEMENT,
+  acceptLoss: MANAGEMENT,
   clusterInstruments: MANAGEMENT,
   addClusterInstrument: MANAGEMENT,
   removeClusterInstrument: MANAGEMENT,

@@ -4417,6 +4417,25 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Document'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/cluster/accept-loss:
+    x-group: management
+    servers: [{url: "http://localhost:9080", description: The management port of each process}]
+    post:
+      operationId: acceptLoss
+      tags: [Management]
+      summary: Continue without the unreachable members' data
+      description: >-
+        Requires management.token as a bearer token. Returns the `missing` members and the `lost` data of each partition, with its symbols.
+        If `uncertain` is true, those members may have continued alone, so any partition may lack recent data. `accepted` says whether the cluster has given them up.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LossConfirmation'}
+      responses:
+        '200': {$ref: '#/components/responses/Document'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/admin/instruments:
     x-group: management
     servers: [{url: "http://localhost:9080", description: The management port of each process}]
@@ -8249,6 +8268,12 @@ components:
               reason: {type: string}
               detail: {type: string, description: Explains the reason}
       examples: [{lines: 2, accepted: 2, repeated: 0, rejected: 0, lastSequence: 2, late: [], faults: []}]
+    LossConfirmation:
+      type: object
+      additionalProperties: false
+      required: [confirm]
+      properties:
+        confirm: {type: boolean, description: 'False only reports the loss, and true also accepts it'}
     NewClusterInstrument:
       type: object
       additionalProperties: false

@@ -16,6 +16,7 @@ import dev.bourse.cli.report.ReportCommand;
 import dev.bourse.cli.simulate.SimulateCommand;
 import dev.bourse.cli.start.RunCommand;
 import dev.bourse.cli.start.StartCommand;
+import dev.bourse.cli.status.AcceptLossCommand;
 import dev.bourse.cli.status.StatusCommand;
 import dev.bourse.cli.strategy.TradeCommand;
 import dev.bourse.crashtest.command.CrashTestCommand;
@@ -83,7 +84,12 @@ public final class Bourse implements Runnable {
                             ReplayTool.class)),
             new Section(
                     "Back up and restore",
-                    List.of(BackupCommand.class, VerifyCommand.class, RestoreCommand.class, InspectCommand.class)),
+                    List.of(
+                            BackupCommand.class,
+                            VerifyCommand.class,
+                            RestoreCommand.class,
+                            InspectCommand.class,
+                            AcceptLossCommand.class)),
             new Section("Develop Bourse (source tree only)", Develop.COMMANDS),
             new Section("Get help", List.of(HelpCommand.class, CompletionCommand.class)));
 

@@ -301,7 +301,7 @@ class RealWeekIT {
     }
 
     private void startJars() throws IOException {
-        cluster.remove("log.folder");
+
         cluster.put("cluster.partitions", String.valueOf(PARTITIONS));
         for (String group : List.of("history", "state", "classification", "web", "data")) {
             List<String> command = new ArrayList<>(List.of(Command.jar(group, settings(group))));

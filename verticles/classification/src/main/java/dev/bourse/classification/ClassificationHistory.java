@@ -91,6 +91,9 @@ final class ClassificationHistory {
     private Restored restored(Checkpoints found, LogHead head) {
         SignalProgress progress = SignalProgress.of(head.note());
         for (Checkpoint checkpoint : found.newestFirst()) {
+            if (checkpoint.equals(Checkpoint.LOST)) {
+                break;
+            }
             try {
                 ClassificationCheckpoint classes = ClassificationCheckpoint.of(checkpoint.bytes());
                 storedUpTo = checkpoint.sequence();

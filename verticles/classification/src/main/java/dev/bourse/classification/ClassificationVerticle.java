@@ -90,6 +90,7 @@ final class ClassificationVerticle extends VerticleBase {
                 node.partitions(),
                 INSTRUMENT_GRACE,
                 id -> node.instruments().universe().byId(id).isPresent(),
+                node.instruments()::refresh,
                 this::drain);
         publisher = new BatchPublisher<>(
                 vertx.eventBus(),

@@ -3,6 +3,7 @@ package dev.bourse.data;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import java.util.Arrays;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SymbolClaims {
     private static final Logger LOG = LoggerFactory.getLogger(SymbolClaims.class);
-    private static final String MAP = "bourse.data.claims";
+
     private static final int MAX_WARNINGS = 20;
 
     private final Node node;
@@ -107,9 +108,9 @@ final class SymbolClaims {
         if (feeds.size() < 2) {
             return Future.succeededFuture();
         }
-        return saving.transform(saved -> node.vertx().executeBlocking(() -> Map.copyOf(stored()), false))
-                .onSuccess(all -> {
-                    all.forEach(this::hold);
+        return saving.transform(saved -> node.maps().untilAvailable(node.maps()::sync))
+                .onSuccess(synced -> {
+                    node.maps().entries(MapType.CLAIMS).forEach(this::hold);
                     unsaved.forEach(this::hold);
                 })
                 .mapEmpty();
@@ -119,19 +120,12 @@ final class SymbolClaims {
     void save() {
         if (saving.isComplete() && !unsaved.isEmpty()) {
             Map<Integer, String> claims = Map.copyOf(unsaved);
-            saving = node.vertx()
-                    .executeBlocking(
-                            () -> {
-                                stored().putAll(claims);
-                                return claims;
-                            },
-                            false)
-                    .onSuccess(saved -> saved.forEach(unsaved::remove))
+            saving = node.maps()
+                    .transact(() -> claims.entrySet().stream()
+                            .map(claim -> node.maps().set(MapType.CLAIMS, claim.getKey(), claim.getValue()))
+                            .toList())
+                    .onSuccess(saved -> claims.forEach(unsaved::remove))
                     .onFailure(failure -> LOG.debug("cannot store the assignment of symbols to feeds", failure));
         }
-    }
-
-    private Map<Integer, String> stored() {
-        return node.sharedMap(MAP);
     }
 }

@@ -174,8 +174,7 @@ final class FullPartitionsIT {
                 node.member(),
                 node.ownership(),
                 node.logs(),
-                node.news(),
-                node.chat(),
+                node.maps(),
                 new BrokenRegistry(node.instruments(), broken),
                 node.telemetry(),
                 node.clock());

@@ -10,6 +10,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogSlice;
+import dev.bourse.platform.log.LostLog;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -22,7 +23,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +77,10 @@ final class LogRecorder {
     private final BitSet current = new BitSet();
 
     private final Promise<Void> ended = Promise.promise();
+
+    /** By unknown instrument, the check that it was removed and this process is not merely behind. */
+    private final Map<Integer, Future<Void>> refreshes = new HashMap<>();
+
     private final long[] held;
     private long passes;
     private int passesAfterStop;
@@ -204,7 +212,10 @@ final class LogRecorder {
             positions[partition] = position.after(slice.last());
             return;
         }
-        if (position.sequence() > 0 && slice.missing(position.sequence()) > 0) {
+        if (LostLog.isAcceptedGap(position.sequence(), slice.first())) {
+            LOG.warn("history: partition {}: the {} continue after an accepted loss", partition, stage.wireName());
+            positions[partition] = position.after(slice.first() - 1);
+        } else if (position.sequence() > 0 && slice.missing(position.sequence()) > 0) {
             if (!missing.get(partition)) {
                 missing.set(partition);
                 return;
@@ -253,13 +264,16 @@ final class LogRecorder {
 
     /** A new instrument may arrive here later than its first tick. */
     private boolean isKnown(Batch batch) {
-        if (batches.unknown(batch, node.instruments().universe()).isEmpty()) {
+        OptionalInt unknown = batches.unknown(batch, node.instruments().universe());
+        if (unknown.isEmpty()) {
             unknownSince = 0;
             return true;
         }
         long now = node.clock().monotonicMillis();
         unknownSince = unknownSince == 0 ? now : unknownSince;
-        return now - unknownSince > UNKNOWN_MILLIS;
+        Future<Void> refreshed = refreshes.computeIfAbsent(
+                unknown.getAsInt(), id -> node.instruments().refresh());
+        return refreshed.succeeded() && now - unknownSince > UNKNOWN_MILLIS;
     }
 
     private Future<Void> write(boolean flush) {

@@ -1,6 +1,5 @@
 package dev.bourse.history;
 
-import com.hazelcast.map.IMap;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
@@ -9,7 +8,7 @@ import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
-import dev.bourse.platform.cluster.member.ClusterRetry;
+import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.FolderLock;
@@ -20,7 +19,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -112,10 +110,11 @@ final class Recorders {
      * When the cluster's logs were created, in milliseconds. The value is stored with the logs and is lost with them.
      */
     private long logsCreated() {
-        IMap<String, Long> counters = node.hazelcast().getMap("bourse.counters");
-        long now = node.clock().millis();
-        return ClusterRetry.blocking(
-                again -> Objects.requireNonNullElse(counters.putIfAbsent("logs.created", now), now));
+        return node.maps()
+                .initialize(MapType.COUNTERS, "logs.created", node.clock().millis())
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join();
     }
 
     private void record(Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created) {

@@ -43,7 +43,7 @@ final class StateHistory {
      * @param sequence the batch of ticks after which the partition continues
      */
     record Restored(StatePartition partition, long watermark, Optional<Checkpoint> checkpoint, long sequence) {
-        /** Whether earlier states are lost, because their checkpoint was unreadable. */
+        /** Whether earlier states are lost, because their checkpoint was unreadable or given up. */
         boolean discarded() {
             return checkpoint.isEmpty() && sequence > 0;
         }
@@ -104,7 +104,17 @@ final class StateHistory {
 
     /** The log as a source of batches for a receiver. */
     BatchSource<TickBatch> source() {
-        return after -> ticks.read(partition, after).map(this::slice);
+        return new BatchSource<>() {
+            @Override
+            public Future<BatchSource.Slice<TickBatch>> read(long after) {
+                return ticks.read(partition, after).map(StateHistory.this::slice);
+            }
+
+            @Override
+            public boolean canLag() {
+                return ticks.isReplicated();
+            }
+        };
     }
 
     private BatchSource.Slice<TickBatch> slice(LogSlice read) {
@@ -119,7 +129,9 @@ final class StateHistory {
     private Restored restore(Checkpoints found, long limit, LogHead head) {
         long beginAfter = 0;
         for (Checkpoint checkpoint : found.newestFirst()) {
-            if (checkpoint.sequence() <= limit) {
+            if (checkpoint.equals(Checkpoint.LOST)) {
+                beginAfter = head.first() - 1;
+            } else if (checkpoint.sequence() <= limit) {
                 StatePartition restored = new StatePartition(partition, node.partitions(), rules);
 
                 try {

@@ -12,6 +12,7 @@ import dev.bourse.platform.bus.SeedRequest;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.flow.InboundSequence;
+import dev.bourse.platform.log.LostLog;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.partition.StatePartition;
@@ -102,7 +103,8 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         warmUps = new EngineWarmUps(partition, detached);
         reporter = metrics.reporter(partition.counts());
 
-        gate = new InstrumentGate(vertx, node.partitions(), INSTRUMENT_GRACE, this::knows, this::drain);
+        gate = new InstrumentGate(
+                vertx, node.partitions(), INSTRUMENT_GRACE, this::knows, node.instruments()::refresh, this::drain);
         node.instruments().universe().instruments().forEach(this::add);
         removeUnlistedLater();
         if (restored.discarded()) {
@@ -279,6 +281,12 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         int appliedTicks = 0;
         while (!pending.isEmpty() && !yielded && sender.ready() && !isBlocked()) {
             TickBatch next = pending.element();
+            if (hasOutdatedCheckpoint(next)) {
+                LOG.warn("state: partition {}: the log has moved on during a rewind, restarting the partition", number);
+                halt();
+                node.ownership().fenced("state", number, term.epoch());
+                return;
+            }
             if (!gate.passes(next.size(), next::instrument)) {
                 return;
             }
@@ -293,6 +301,14 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
                 });
             }
         }
+    }
+
+    /** A gap after a rewind is not a loss, because the latest checkpoint includes the missing ticks. */
+    private boolean hasOutdatedCheckpoint(TickBatch next) {
+        long sequence = next.header().sequence();
+        return term.limit() != Long.MAX_VALUE
+                && sequence > sender.nextSequence()
+                && !LostLog.isAcceptedGap(sender.nextSequence() - 1, sequence);
     }
 
     private boolean isBlocked() {

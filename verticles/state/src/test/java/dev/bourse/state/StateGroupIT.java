@@ -150,8 +150,7 @@ class StateGroupIT {
                 node.member(),
                 instruments,
                 node.logs(),
-                node.news(),
-                node.chat(),
+                node.maps(),
                 instruments,
                 new PrometheusTelemetry(),
                 node.clock());

@@ -96,7 +96,7 @@ public final class WebGroup implements Group {
                 node.logs().signals().maxBytes() / Overflow.RESERVE,
                 Runtime.getRuntime().maxMemory() / 8 / partitions);
         return new RetainedSignals(
-                partitions, partitions * bytesPerPartition, node.clock().nanos());
+                partitions, partitions * bytesPerPartition, node.clock().nanos(), node.maps()::losses);
     }
 
     private Future<?> store(Node node, Settings settings) {

@@ -23,7 +23,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.Ownership;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
-import dev.bourse.platform.cluster.registry.SharedTexts;
+import dev.bourse.platform.cluster.registry.SharedMaps;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.http.ExplanationDocument;
 import dev.bourse.platform.partition.Partitions;
@@ -121,8 +121,7 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
                 Optional.empty(),
                 new NoGroups(PARTITIONS),
                 Logs.none(),
-                SharedTexts.NONE,
-                SharedTexts.NONE,
+                SharedMaps.inMemory(),
                 this,
                 this,
                 Clock.SYSTEM);

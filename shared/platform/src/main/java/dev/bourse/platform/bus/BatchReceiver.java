@@ -2,6 +2,7 @@ package dev.bourse.platform.bus;
 
 import dev.bourse.market.message.Batch;
 import dev.bourse.platform.flow.InboundSequence;
+import dev.bourse.platform.log.LostLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -225,7 +226,7 @@ public final class BatchReceiver<B extends Batch> {
             catchUp.readToEnd();
         } else {
             long lost = sequence.resumeAt(attachedEpoch, sender.getLong("first"));
-            if (lost > 0) {
+            if (lost > 0 && !LostLog.isAcceptedGap(sequence.applied() - lost, sequence.applied() + 1)) {
                 long all = lostBatches + lost;
                 lostBatches = all;
                 counters.lost(stage, lost);

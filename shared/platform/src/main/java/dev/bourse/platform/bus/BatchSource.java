@@ -12,6 +12,11 @@ public interface BatchSource<B extends Batch> {
      */
     Future<Slice<B>> read(long after);
 
+    /** Whether a read can lack batches that were already sent, and that a later read will have. */
+    default boolean canLag() {
+        return false;
+    }
+
     /** Asks the source to keep the batches after a sequence, or none after {@link Long#MAX_VALUE}. */
     default Future<Void> hold(long after) {
         return Future.succeededFuture();

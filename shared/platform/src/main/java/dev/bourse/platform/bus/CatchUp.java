@@ -4,6 +4,8 @@ import dev.bourse.market.message.Batch;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.flow.InboundSequence;
 import dev.bourse.platform.flow.InboundSequence.Verdict;
+import dev.bourse.platform.log.LostLog;
+import dev.bourse.platform.replica.StoreUnavailableException;
 import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -129,6 +131,10 @@ final class CatchUp<B extends Batch> {
         if (closed) {
             return;
         }
+        if (log.canLag() && slice.last() < requiredUpTo && slice.last() <= sequence.applied() && !readAgain) {
+            retryLater();
+            return;
+        }
         pauses.reset();
         skipTo(slice.first());
         newest = slice.last();
@@ -138,7 +144,8 @@ final class CatchUp<B extends Batch> {
             }
         }
         reading = false;
-        if (!readAgain && slice.last() <= sequence.applied() && processed >= sequence.applied()) {
+        long end = log.canLag() ? Math.max(slice.last(), requiredUpTo) : slice.last();
+        if (!readAgain && end <= sequence.applied() && processed >= sequence.applied()) {
             // All sent batches are in the log, unless the log itself was lost.
             skipTo(Math.max(slice.first(), requiredUpTo + 1));
             finish();
@@ -151,7 +158,9 @@ final class CatchUp<B extends Batch> {
         long missing = sequence.skipTo(first);
         if (missing > 0) {
             processed = Math.max(processed, sequence.applied());
-            if (!fromOldest) {
+            if (!fromOldest && LostLog.isAcceptedGap(first - 1 - missing, first)) {
+                LOG.warn("{} continues after an accepted loss", stage.address(partition));
+            } else if (!fromOldest) {
                 long all = lost + missing;
                 lost = all;
                 counters.lost(stage, missing);
@@ -167,7 +176,14 @@ final class CatchUp<B extends Batch> {
     }
 
     private void failed(Throwable failure) {
-        LOG.warn("cannot read the log of {}, retrying", stage.address(partition), failure);
+        // The store logs what it is waiting for.
+        if (!(failure instanceof StoreUnavailableException)) {
+            LOG.warn("cannot read the log of {}, retrying", stage.address(partition), failure);
+        }
+        retryLater();
+    }
+
+    private void retryLater() {
         vertx.setTimer(pauses.nextMillis(), timer -> {
             reading = false;
             read();

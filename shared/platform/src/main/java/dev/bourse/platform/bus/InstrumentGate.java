@@ -1,6 +1,7 @@
 package dev.bourse.platform.bus;
 
 import dev.bourse.platform.partition.Partitions;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,7 @@ public final class InstrumentGate {
     private final Partitions partitions;
     private final Duration grace;
     private final IntPredicate known;
+    private final Supplier<Future<Void>> refresh;
     private final Runnable opened;
     /** Slots of instruments that are known, removed or timed out. Ids are never reused, so no slot is cleared. */
     private final BitSet settled = new BitSet();
@@ -37,9 +40,17 @@ public final class InstrumentGate {
      *
      * @param grace how long a batch waits for an instrument
      * @param known whether an instrument is known. It is called until it returns true
+     * @param refresh brings the known instruments up to date, so that a lagging process drops nothing
      * @param opened runs after the grace period, so that the caller tries again
      */
-    public InstrumentGate(Vertx vertx, Partitions partitions, Duration grace, IntPredicate known, Runnable opened) {
+    public InstrumentGate(
+            Vertx vertx,
+            Partitions partitions,
+            Duration grace,
+            IntPredicate known,
+            Supplier<Future<Void>> refresh,
+            Runnable opened) {
+        this.refresh = refresh;
         this.vertx = vertx;
         this.partitions = partitions;
         this.grace = grace;
@@ -66,7 +77,7 @@ public final class InstrumentGate {
         if (missing.isEmpty()) {
             stop();
         } else if (timer == NO_TIMER) {
-            timer = vertx.setTimer(grace.toMillis(), ended -> expire());
+            timer = vertx.setTimer(grace.toMillis(), this::expire);
         }
         return missing.isEmpty();
     }
@@ -84,11 +95,19 @@ public final class InstrumentGate {
         }
     }
 
-    private void expire() {
-        timer = NO_TIMER;
-        List<Integer> unknown = awaited.stream().distinct().toList();
-        LOG.warn("instruments {} are still unknown after {} ms, dropping their data", unknown, grace.toMillis());
-        unknown.forEach(this::removed);
-        opened.run();
+    private void expire(long expired) {
+        refresh.get().onComplete(refreshed -> {
+            if (timer != expired) {
+                return;
+            }
+            timer = NO_TIMER;
+            List<Integer> unknown =
+                    awaited.stream().distinct().filter(id -> !known.test(id)).toList();
+            if (refreshed.succeeded() && !unknown.isEmpty()) {
+                LOG.warn("instruments {} are no longer registered, dropping their data", unknown);
+                unknown.forEach(this::removed);
+            }
+            opened.run();
+        });
     }
 }

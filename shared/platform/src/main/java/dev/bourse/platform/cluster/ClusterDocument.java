@@ -4,7 +4,9 @@ import com.hazelcast.cluster.Member;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.ownership.GroupOwnership;
 import dev.bourse.platform.cluster.ownership.Lease;
+import dev.bourse.platform.cluster.store.ClusterStore;
 import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.replica.LossReport;
 import dev.bourse.platform.survey.ProcessReport;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -44,6 +46,30 @@ final class ClusterDocument {
                 .put("uptimeMillis", Math.max(0, nowMillis - number(member, ClusterNames.STARTED)))
                 .put("silent", report.isEmpty())
                 .put("held", held);
+    }
+
+    static JsonObject storage(Optional<ClusterStore> store, long losses) {
+        List<JsonObject> directories = store.map(ClusterStore::disks).orElse(List.of()).stream()
+                .map(disk -> JsonObject.of("member", disk.member(), "failureDomain", disk.domain()))
+                .toList();
+        return new JsonObject()
+                .put("waiting", new JsonArray(store.map(ClusterStore::waiting).orElse(List.of())))
+                .put("directories", new JsonArray(directories))
+                .put("losses", losses);
+    }
+
+    static JsonObject loss(LossReport report) {
+        List<JsonObject> lost = report.lost().stream()
+                .map(file -> new JsonObject()
+                        .put("data", file.replica().kind())
+                        .put("partition", file.replica().partition())
+                        .put("symbols", new JsonArray(file.symbols())))
+                .toList();
+        return new JsonObject()
+                .put("missing", new JsonArray(report.missing()))
+                .put("lost", new JsonArray(lost))
+                .put("uncertain", report.uncertain())
+                .put("accepted", report.accepted());
     }
 
     /** The owners of each partition, their lag behind the log in batches, and the size of the log. */

@@ -47,9 +47,9 @@ public record ClusterOptions(
      * The copies of all data in the cluster.
      *
      * @param count number of copies, each in another process
-     * @param apart distance between data and its copies
+     * @param failureDomain this member's failure domain. By default, its zone, Kubernetes node or host
      */
-    public record Backups(int count, BackupApart apart) {}
+    public record Backups(int count, Optional<String> failureDomain) {}
 
     /**
      * Hazelcast's configuration, and the settings that override parts of it.
@@ -69,16 +69,6 @@ public record ClusterOptions(
             List<String> members,
             boolean managementCenter) {}
 
-    /** The distance between data and its copies. */
-    public enum BackupApart {
-        /** In another process, which may be on the same machine. */
-        MEMBER,
-        /** On another machine. */
-        HOST,
-        /** In another zone, which Hazelcast's discovery reports. */
-        ZONE
-    }
-
     /** @param join the default of {@code cluster.join} */
     public static ClusterOptions from(Settings settings, boolean join) {
         boolean joins = settings.flag("cluster.join", join);
@@ -88,9 +78,7 @@ public record ClusterOptions(
                 new Partitions(settings.integer("cluster.partitions", Partitions.DEFAULT.count(), 1, 4096)),
                 LogOptions.from(settings, joins),
                 quorum(settings, joins),
-                new Backups(
-                        settings.integer("cluster.backups", 1, 0, 6),
-                        settings.choice("cluster.backup-apart", BackupApart.MEMBER)),
+                new Backups(settings.integer("cluster.backups", 1, 0, 6), settings.text("cluster.failure-domain")),
                 hazelcast(settings),
                 maxVersion(settings));
     }

@@ -6,7 +6,9 @@ import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.Quorum;
 import dev.bourse.platform.cluster.ownership.HazelcastOwnership;
+import dev.bourse.platform.cluster.store.ClusterStore;
 import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.replica.LossReport;
 import dev.bourse.platform.survey.ProcessReport;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -32,9 +34,11 @@ public final class ClusterRegistry {
     private final Node node;
     private final HazelcastOwnership ownership;
     private final Quorum quorum;
+    private final Optional<ClusterStore> store;
     private final String id;
 
-    ClusterRegistry(Node node, HazelcastOwnership ownership, Quorum quorum, String id) {
+    ClusterRegistry(Node node, HazelcastOwnership ownership, Quorum quorum, Optional<ClusterStore> store, String id) {
+        this.store = store;
         this.node = node;
         this.ownership = ownership;
         this.quorum = quorum;
@@ -75,7 +79,10 @@ public final class ClusterRegistry {
      */
     public Future<Boolean> safe() {
         return node.vertx()
-                .executeBlocking(() -> node.hazelcast().getPartitionService().isClusterSafe(), false)
+                .executeBlocking(
+                        () -> node.hazelcast().getPartitionService().isClusterSafe()
+                                && store.map(ClusterStore::isSafe).orElse(true),
+                        false)
                 .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .otherwise(false);
     }
@@ -93,6 +100,13 @@ public final class ClusterRegistry {
         return oldest
                 ? view().map(view -> Optional.of(ClusterDocument.analysis(view)))
                 : Future.succeededFuture(Optional.empty());
+    }
+
+    /** The response to {@code POST /v1/cluster/accept-loss}, see {@link ClusterStore#acceptLoss}. */
+    public Future<JsonObject> acceptLoss(boolean confirm) {
+        return store.map(cluster -> cluster.acceptLoss(confirm))
+                .orElseGet(() -> Future.succeededFuture(LossReport.NONE))
+                .map(ClusterDocument::loss);
     }
 
     private void answer(Message<JsonObject> query) {
@@ -155,6 +169,7 @@ public final class ClusterRegistry {
                 .put("suspended", !quorum.isMet())
                 .put("self", ClusterDocument.self(node.hazelcast().getCluster().getLocalMember()))
                 .put("members", described)
+                .put("storage", ClusterDocument.storage(store, node.maps().losses()))
                 .put("partitions", ClusterDocument.partitions(ownership.leases(), names, reports, heads))
                 .put("failovers", ClusterDocument.failovers(described, reports));
     }

@@ -7,7 +7,6 @@ import com.hazelcast.config.InterfacesConfig;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.NetworkConfig;
-import com.hazelcast.config.PartitionGroupConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.config.SplitBrainProtectionConfig;
 import com.hazelcast.spi.properties.ClusterProperty;
@@ -20,10 +19,6 @@ import dev.bourse.platform.cluster.member.PauseDetector;
 import dev.bourse.platform.cluster.member.ProcessIdentity;
 import dev.bourse.platform.cluster.member.QuorumCheck;
 import dev.bourse.platform.cluster.member.WriteQuorum;
-import dev.bourse.platform.cluster.ownership.HighestMergePolicy;
-import dev.bourse.platform.cluster.registry.DiskMap;
-import dev.bourse.platform.cluster.replay.HazelcastCheckpointStore;
-import dev.bourse.platform.cluster.replay.HazelcastReplayLog;
 import dev.bourse.platform.cluster.replay.LogSerializers;
 import dev.bourse.platform.time.Clock;
 
@@ -31,6 +26,9 @@ import dev.bourse.platform.time.Clock;
 final class HazelcastConfiguration {
     /** Prefix of Bourse's maps. The other maps belong to Vert.x. */
     private static final String PREFIX = "bourse.";
+
+    /** Raise it when the log processors or the store's requests change. Release 0.4.0 has none. */
+    private static final String PROTOCOL = "1";
 
     /** First port to try for Management Center. */
     private static final int CLIENT_PORT = 5801;
@@ -54,13 +52,10 @@ final class HazelcastConfiguration {
         filterClasses(config);
         configureBackups(config, options.backups());
         requireQuorum(config, quorumCheck, pauseDetector);
-        options.logs()
-                .folder()
-                .filter(folder -> !options.join())
-                .ifPresent(folder -> DiskMap.configure(config, folder));
-        if (options.quorum().size() > 0) {
-            keepHighest(config);
-        }
+        options.backups()
+                .failureDomain()
+                .ifPresent(
+                        domain -> config.getMemberAttributeConfig().setAttribute(ClusterNames.FAILURE_DOMAIN, domain));
         if (options.join() && !config.isLiteMember()) {
             SharedFolderCheck.announce(config.getMemberAttributeConfig(), options.logs());
         }
@@ -69,6 +64,7 @@ final class HazelcastConfiguration {
                 .setAttribute(ClusterNames.NODE, identity.node())
                 .setAttribute(ClusterNames.NAME, identity.name())
                 .setAttribute(ClusterNames.VERSION, identity.version())
+                .setAttribute(ClusterNames.PROTOCOL, PROTOCOL)
                 .setAttribute(ClusterNames.DATA_VERSION, String.valueOf(options.maxVersion()))
                 .setAttribute(
                         ClusterNames.PROCESS,
@@ -162,17 +158,6 @@ final class HazelcastConfiguration {
         config.getMultiMapConfigs()
                 .values()
                 .forEach(map -> map.setBackupCount(0).setAsyncBackupCount(backups.count()));
-        switch (backups.apart()) {
-            case MEMBER -> config.getPartitionGroupConfig().setEnabled(false);
-            case HOST ->
-                config.getPartitionGroupConfig()
-                        .setEnabled(true)
-                        .setGroupType(PartitionGroupConfig.MemberGroupType.HOST_AWARE);
-            case ZONE ->
-                config.getPartitionGroupConfig()
-                        .setEnabled(true)
-                        .setGroupType(PartitionGroupConfig.MemberGroupType.ZONE_AWARE);
-        }
     }
 
     /** Rejects changes of Bourse's maps by members without a quorum. */
@@ -190,21 +175,6 @@ final class HazelcastConfiguration {
                     .filter(map -> map.getName().startsWith(PREFIX))
                     .forEach(map -> map.setSplitBrainProtectionName(ClusterNames.QUORUM));
         }
-    }
-
-    /**
-     * After a split into equal halves, Hazelcast may merge the half that worked into the suspended one. Only the half
-     * that worked has added data, so the higher entries are correct.
-     */
-    private static void keepHighest(Config config) {
-        config.getMapConfigs().values().stream()
-                .filter(map -> map.getName().startsWith(HazelcastReplayLog.MAPS)
-                        || map.getName().startsWith(HazelcastCheckpointStore.MAPS))
-                .forEach(map -> {
-                    map.getMergePolicyConfig().setPolicy(HighestMergePolicy.class.getName());
-                    // Without these statistics, Hazelcast passes no entries to a custom merge policy.
-                    map.setPerEntryStatsEnabled(true);
-                });
     }
 
     /**

@@ -5,7 +5,7 @@ import dev.bourse.platform.bus.BatchMessageCodec;
 import dev.bourse.platform.cluster.ownership.Ownership;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import dev.bourse.platform.cluster.registry.MemoryInstruments;
-import dev.bourse.platform.cluster.registry.MemoryTexts;
+import dev.bourse.platform.cluster.registry.SharedMaps;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -31,8 +31,7 @@ public final class LocalNode {
                 Optional.empty(),
                 new AllPartitions(partitions),
                 Logs.none(),
-                new MemoryTexts(),
-                new MemoryTexts(),
+                SharedMaps.inMemory(),
                 new MemoryInstruments(vertx, initial),
                 telemetry,
                 clock);

@@ -8,12 +8,8 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.IMap;
-import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import dev.bourse.platform.bus.BatchMessageCodec;
-import dev.bourse.platform.bus.Retry;
-import dev.bourse.platform.cluster.member.ClusterRetry;
-import dev.bourse.platform.cluster.member.FirstValue;
+import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.MigrationDelay;
 import dev.bourse.platform.cluster.member.PauseDetector;
 import dev.bourse.platform.cluster.member.ProcessIdentity;
@@ -21,10 +17,12 @@ import dev.bourse.platform.cluster.member.Quorum;
 import dev.bourse.platform.cluster.member.QuorumCheck;
 import dev.bourse.platform.cluster.member.VertxCluster;
 import dev.bourse.platform.cluster.ownership.HazelcastOwnership;
-import dev.bourse.platform.cluster.registry.HazelcastInstruments;
-import dev.bourse.platform.cluster.registry.HazelcastTexts;
+import dev.bourse.platform.cluster.registry.MapType;
+import dev.bourse.platform.cluster.registry.SharedInstruments;
+import dev.bourse.platform.cluster.registry.SharedMaps;
 import dev.bourse.platform.cluster.replay.LogOptions;
 import dev.bourse.platform.cluster.replay.Logs;
+import dev.bourse.platform.cluster.store.ClusterStore;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.VersionFile;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -39,14 +37,11 @@ import io.vertx.core.internal.VertxInternal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,8 +52,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
-    /** Repeats a call if a member left in the meantime. */
-    private static final Retry RETRY = new Retry(Duration.ofMillis(500), Duration.ofMillis(500), Integer.MAX_VALUE);
 
     private static final int JOIN_ATTEMPTS = 5;
     private static final long ANNOUNCE_SECONDS = 5;
@@ -78,19 +71,26 @@ public final class Membership {
     private final HazelcastOwnership ownership;
     private final Quorum quorum;
     private final ClusterRegistry registry;
-    private final Supplier<Future<Void>> resume;
+    private final Optional<ClusterStore> store;
+
+    /**
+     * False for a cluster member without a {@code log.folder}, such as a gateway, which starts without the pipeline.
+     */
+    private final boolean needsData;
 
     private Membership(
             Node node,
             HazelcastOwnership ownership,
             Quorum quorum,
             ClusterRegistry registry,
-            Supplier<Future<Void>> resume) {
+            Optional<ClusterStore> store,
+            boolean needsData) {
         this.node = node;
         this.ownership = ownership;
         this.quorum = quorum;
         this.registry = registry;
-        this.resume = resume;
+        this.store = store;
+        this.needsData = needsData;
     }
 
     /**
@@ -121,7 +121,7 @@ public final class Membership {
             hazelcast.shutdown();
             throw refused;
         }
-        MultiHostCheck.warnOfBackupsOnOneHost(options, hazelcast.getCluster().getMembers());
+
         MigrationDelay.in(hazelcast);
         Quorum quorum = new Quorum(hazelcast, quorumCheck, pauseDetector, identity.node(), Clock.SYSTEM);
         Promise<Membership> joined = Promise.promise();
@@ -157,20 +157,32 @@ public final class Membership {
      */
     public Future<Void> agree() {
         int own = node.partitions().count();
-        IMap<String, Long> counters = node.hazelcast().getMap("bourse.counters");
-        return RETRY.call(
-                        node.vertx(),
-                        SplitBrainProtectionException.class::isInstance,
-                        () -> quorum.met()
-                                .compose(met -> resume.get())
-                                .compose(met -> ClusterRetry.call(
-                                        node.vertx(),
-                                        node.vertx().getOrCreateContext(),
-                                        () -> counters.submitToKey("partitions", new FirstValue(own)))))
+        return quorum.met()
+                .compose(met -> needsData
+                        ? node.instruments()
+                                .refresh()
+                                .compose(known -> node.maps()
+                                        .initialize(MapType.COUNTERS, SharedInstruments.PARTITIONS, (long) own))
+                        : storedPartitions().map(stored -> stored.orElse((long) own)))
                 .compose(agreed -> agreed == own
                         ? Future.succeededFuture()
                         : Future.failedFuture(new StartFailure("cluster.partitions is " + own + " here and " + agreed
                                 + " in the cluster, start this process with --cluster.partitions=" + agreed)));
+    }
+
+    private Future<Optional<Long>> storedPartitions() {
+        boolean hasDisks = node.hazelcast().getCluster().getMembers().stream()
+                .anyMatch(member -> member.getAttribute(ClusterNames.DISK) != null);
+        return hasDisks
+                ? node.maps()
+                        .read(MapType.COUNTERS, SharedInstruments.PARTITIONS)
+                        .otherwise(Optional.empty())
+                : Future.succeededFuture(Optional.empty());
+    }
+
+    /** The durable state of a cluster. Empty in standalone mode. */
+    public Optional<ClusterStore> store() {
+        return store;
     }
 
     /** Announces that this process leaves, hands over all partitions, then stops Vert.x and the Hazelcast member. */
@@ -187,7 +199,7 @@ public final class Membership {
         return ended.future();
     }
 
-    /** The first part of {@link #leave}. Completes when the last lease is returned. */
+    /** The first part of {@link #leave}. Completes when other members have its partitions and replicas. */
     public Future<Void> handOver() {
         return node.vertx()
                 .executeBlocking(
@@ -198,7 +210,8 @@ public final class Membership {
                         false)
                 .timeout(ANNOUNCE_SECONDS, TimeUnit.SECONDS)
                 .onFailure(failure -> LOG.warn("cannot announce that this process is leaving the cluster", failure))
-                .transform(announced -> ownership.leave());
+                .transform(announced -> ownership.leave())
+                .eventually(() -> store.map(ClusterStore::leave).orElseGet(Future::succeededFuture));
     }
 
     /**
@@ -289,49 +302,73 @@ public final class Membership {
         BatchMessageCodec.register(vertx.eventBus());
         // Messages are texts, buffers, JSON and batches. No other class may be created from network data.
         vertx.eventBus().serializableChecker(name -> false).clusterSerializableChecker(name -> false);
-        HazelcastInstruments instruments = new HazelcastInstruments(vertx, hazelcast);
         HazelcastOwnership ownership = new HazelcastOwnership(
                 vertx, hazelcast, identity.node(), options.partitions(), RELEASE_TIMEOUT, quorum, telemetry, clock);
-        Set<Path> behind = ConcurrentHashMap.newKeySet();
-        Node node = new Node(
-                identity.name(),
-                vertx,
-                Optional.of(hazelcast),
-                ownership,
-                Logs.of(vertx, hazelcast, logs, clock, behind::isEmpty),
-                new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")),
-                new HazelcastTexts(vertx, hazelcast.getMap("bourse.chat")),
-                instruments,
-                telemetry,
-                clock);
+        Optional<ClusterStore> store = logs.keeps()
+                ? Optional.of(new ClusterStore(
+                        vertx,
+                        hazelcast.getCluster(),
+                        quorum,
+                        logs,
+                        options.backups().count() + 1,
+                        telemetry,
+                        clock))
+                : Optional.empty();
+        Logs opened = store.map(
+                        cluster -> Logs.clustered(vertx, hazelcast, logs, clock, cluster::log, cluster::checkpoints))
+                .orElseGet(() -> logs.folder().isPresent()
+                        ? Logs.onDisk(vertx, logs, telemetry, clock)
+                        : Logs.inMemory(vertx, hazelcast, logs, clock));
+        telemetry.health().ready("cluster", quorum::status);
+        return openMaps(vertx, store, logs.folder()).compose(maps -> {
+            Node node = new Node(
+                    identity.name(),
+                    vertx,
+                    Optional.of(hazelcast),
+                    ownership,
+                    opened,
+                    maps,
+                    new SharedInstruments(vertx, maps),
+                    telemetry,
+                    clock);
+            measure(node);
+            ClusterRegistry registry = new ClusterRegistry(node, ownership, quorum, store, identity.node());
+            return quorum.start(vertx)
+                    .compose(started -> ownership.start(
+                            () -> store.map(ClusterStore::isWritable).orElse(true)))
+                    .compose(started -> registry.start())
+                    .map(new Membership(
+                            node,
+                            ownership,
+                            quorum,
+                            registry,
+                            store,
+                            store.isEmpty() || logs.folder().isPresent()));
+        });
+    }
+
+    private static Future<SharedMaps> openMaps(Vertx vertx, Optional<ClusterStore> store, Optional<Path> folder) {
+        if (store.isPresent()) {
+            return store.get().start().map(store.get().maps());
+        }
+        return folder.map(path -> vertx.executeBlocking(() -> SharedMaps.inFolder(vertx, path)))
+                .orElseGet(() -> Future.succeededFuture(SharedMaps.inMemory()));
+    }
+
+    private static void measure(Node node) {
+        Telemetry telemetry = node.telemetry();
         telemetry.gauge(
                 "cluster.members",
                 "Cluster members visible to this process",
-                () -> hazelcast.getCluster().getMembers().size());
+                () -> node.hazelcast().getCluster().getMembers().size());
         telemetry.gauge(
                 "partitions",
                 "Number of instrument partitions",
-                () -> options.partitions().count());
+                () -> node.partitions().count());
         telemetry.gauge(
                 "instruments",
                 "Instruments known to this process",
-                () -> instruments.universe().size());
-        telemetry.health().ready("cluster", quorum::status);
-        ClusterRegistry registry = new ClusterRegistry(node, ownership, quorum, identity.node());
-        return quorum.start(vertx)
-                .compose(started -> instruments.start())
-                .compose(started -> ownership.start())
-                .compose(started -> registry.start())
-                .map(started -> new Membership(
-                        node, ownership, quorum, registry, () -> resume(node, logs, instruments, behind)));
-    }
-
-    private static Future<Void> resume(Node node, LogOptions logs, HazelcastInstruments instruments, Set<Path> behind) {
-        if (!logs.keeps() || logs.folder().isEmpty()) {
-            return Future.succeededFuture();
-        }
-        ColdStart start = new ColdStart(node, logs.folder().get(), Math.max(1, logs.folders()));
-        return start.load().compose(loaded -> instruments.reload()).compose(known -> start.copyMaps(behind));
+                () -> node.instruments().universe().size());
     }
 
     /** Runs on a separate thread, because Vert.x's threads end here, and Hazelcast blocks while it moves its data. */

@@ -1,20 +1,15 @@
 package dev.bourse.platform.cluster;
 
-import com.hazelcast.cluster.Member;
 import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.TcpIpConfig;
-import dev.bourse.platform.cluster.ClusterOptions.BackupApart;
 import dev.bourse.platform.config.StartFailure;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks the settings that a cluster needs to survive a network partition between its hosts. */
 public final class MultiHostCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(MultiHostCheck.class);
 
     /** Hazelcast allows wildcards and ranges in an interface, and a port in a member address. */
     private static final Pattern LOOPBACK =
@@ -40,22 +35,6 @@ public final class MultiHostCheck {
                         + " of members, or cluster.minimum to a majority of them. If all members run on one host, set"
                         + " cluster.minimum=1. See docs/operate/operations.md#network-partitions");
             });
-        }
-    }
-
-    /** This is only a warning, because Hazelcast cannot change the backup placement in a rolling restart. */
-    static void warnOfBackupsOnOneHost(ClusterOptions options, Collection<Member> members) {
-        List<String> hosts = members.stream()
-                .filter(member -> !member.isLiteMember())
-                .map(member -> member.getAddress().getHost())
-                .toList();
-        long distinct = hosts.stream().distinct().count();
-        if (options.backups().apart() == BackupApart.MEMBER && distinct > 1 && distinct < hosts.size()) {
-            LOG.warn(
-                    "cluster.backup-apart is 'member', but {} members share {} hosts, so losing one host can lose data"
-                            + " together with its backup. Restart the cluster with cluster.backup-apart=host",
-                    hosts.size(),
-                    distinct);
         }
     }
 

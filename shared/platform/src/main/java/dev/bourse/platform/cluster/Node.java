@@ -3,15 +3,15 @@ package dev.bourse.platform.cluster;
 import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.platform.cluster.ownership.Ownership;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import dev.bourse.platform.cluster.registry.MapType;
+import dev.bourse.platform.cluster.registry.SharedMaps;
 import dev.bourse.platform.cluster.registry.SharedTexts;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The services that a process provides to its groups.
@@ -21,8 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param member the Hazelcast member, which a {@link LocalNode} lacks
  * @param ownership the owners of partitions
  * @param logs the replay logs and checkpoints
- * @param news the news items
- * @param chat the users and rooms of the chat
+ * @param maps the small maps that all processes share
  * @param instruments the instruments of the cluster
  * @param telemetry metrics and health
  * @param clock the time of day
@@ -33,8 +32,7 @@ public record Node(
         Optional<HazelcastInstance> member,
         Ownership ownership,
         Logs logs,
-        SharedTexts news,
-        SharedTexts chat,
+        SharedMaps maps,
         InstrumentRegistry instruments,
         Telemetry telemetry,
         Clock clock) {
@@ -44,13 +42,14 @@ public record Node(
         return member.orElseThrow(() -> new IllegalStateException(name + " is not a member of a cluster"));
     }
 
-    /** A map of the cluster. Without a cluster, it is a new map in memory. */
-    public <K, V> Map<K, V> sharedMap(String map) {
-        // A lambda would load Hazelcast's classes, which the sandbox's archive lacks.
-        if (member.isEmpty()) {
-            return new ConcurrentHashMap<>();
-        }
-        return hazelcast().getMap(map);
+    /** The news items. */
+    public SharedTexts news() {
+        return maps.texts(MapType.NEWS);
+    }
+
+    /** The users and rooms of the chat. */
+    public SharedTexts chat() {
+        return maps.texts(MapType.CHAT);
     }
 
     /** The partitions of the instruments, the same on all members. */

@@ -5,16 +5,18 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.config.MemberAttributeConfig;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.replay.LogOptions;
+import dev.bourse.platform.cluster.store.LocalDisk;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 
 /**
- * Rejects a member with a separate {@code log.folder} unless {@code log.folders} is set. After a full restart, such a
- * cluster would continue from the first folder alone, and lose the partitions in the others.
+ * Rejects a member with a separate {@code log.folder} unless {@code log.folders} is set. Otherwise, one member with an
+ * empty directory could start a new cluster while the members that have the data are away.
  */
 final class SharedFolderCheck {
     private static final String ID = "bourse.folder-id";
@@ -26,8 +28,7 @@ final class SharedFolderCheck {
     /** Describes this member's folder in its attributes. Blocks. */
     static void announce(MemberAttributeConfig attributes, LogOptions logs) {
         logs.folder()
-                .ifPresent(folder -> attributes
-                        .setAttribute(ID, identify(folder))
+                .ifPresent(folder -> identify(attributes, folder)
                         .setAttribute(PATH, folder.toAbsolutePath().toString())
                         .setAttribute(COUNT, String.valueOf(logs.folders())));
     }
@@ -42,11 +43,30 @@ final class SharedFolderCheck {
                 .filter(member -> member.getAttribute(ID) != null)
                 .findFirst()
                 .orElse(own);
+        if (oldest.getAttribute(ID) != null) {
+            cluster.getMembers().forEach(other -> requireSameProtocol(own, other));
+        }
         boolean mustShare = "0".equals(own.getAttribute(COUNT)) || "0".equals(oldest.getAttribute(COUNT));
         if (id != null && mustShare && !id.equals(oldest.getAttribute(ID))) {
             throw new StartFailure("log.folder: " + describe(own) + " is not the same directory as " + describe(oldest)
                     + ". Give all members one shared directory, or set log.folders on all of them to the"
                     + " number of members that have a directory");
+        }
+        for (Member other : cluster.getMembers()) {
+            if (id != null
+                    && !id.equals(other.getAttribute(ID))
+                    && own.getAttribute(ClusterNames.DISK).equals(other.getAttribute(ClusterNames.DISK))) {
+                throw new StartFailure("log.folder: " + describe(own) + " is a copy of " + describe(other)
+                        + ". Start a new member with an empty directory");
+            }
+        }
+    }
+
+    private static void requireSameProtocol(Member own, Member other) {
+        if (!Objects.equals(own.getAttribute(ClusterNames.PROTOCOL), other.getAttribute(ClusterNames.PROTOCOL))) {
+            throw new StartFailure("cannot join " + other.getAttribute(ClusterNames.NAME) + ", which runs release "
+                    + other.getAttribute(ClusterNames.VERSION) + ". Stop all members of the signal pipeline's cluster"
+                    + " before you upgrade them. See docs/operate/upgrade.md");
         }
     }
 
@@ -56,12 +76,14 @@ final class SharedFolderCheck {
     }
 
     /** Paths prove nothing across hosts. A file's inode and time are equal on all mounts, and differ in a copy. */
-    private static String identify(Path folder) {
+    private static MemberAttributeConfig identify(MemberAttributeConfig attributes, Path folder) {
         try {
             Path file = PrivateFiles.folder(folder).resolve("identity");
             PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                     .close();
-            return Files.getAttribute(file, "unix:ino") + "@" + Files.getLastModifiedTime(file);
+            return attributes
+                    .setAttribute(ClusterNames.DISK, LocalDisk.identify(folder))
+                    .setAttribute(ID, Files.getAttribute(file, "unix:ino") + "@" + Files.getLastModifiedTime(file));
         } catch (IOException unwritable) {
             throw new StartFailure(
                     "log.folder: must be a writable directory, but is '" + folder + "': " + unwritable, unwritable);

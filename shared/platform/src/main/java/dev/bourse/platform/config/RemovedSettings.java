@@ -14,6 +14,7 @@ public final class RemovedSettings {
             "classification.log-bytes",
             "classification.log-kept",
             "classification.log-queue",
+            "cluster.backup-apart",
             "cluster.release-timeout",
             "data.batch",
             "data.http.connections",

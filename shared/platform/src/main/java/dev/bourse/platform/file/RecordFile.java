@@ -5,12 +5,15 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -24,13 +27,13 @@ public final class RecordFile implements Closeable {
     private static final int HEADER = 2 * Integer.BYTES;
 
     private final Path path;
-    private final boolean durable;
+
     private FileChannel channel;
     private long bytes;
 
-    private RecordFile(Path path, boolean durable, FileChannel channel, long bytes) {
+    private RecordFile(Path path, FileChannel channel, long bytes) {
         this.path = path;
-        this.durable = durable;
+
         this.channel = channel;
         this.bytes = bytes;
     }
@@ -52,14 +55,15 @@ public final class RecordFile implements Closeable {
             readRecords(all, reader);
             channel.truncate(all.position());
             channel.position(all.position());
-            return new RecordFile(path, /* durable= */ true, channel, all.position());
+            return new RecordFile(path, channel, all.position());
         } catch (IOException | RuntimeException failure) {
             channel.close();
             throw failure;
         }
     }
 
-    private static void readRecords(ByteBuffer all, Consumer<ByteBuffer> reader) {
+    /** Passes on the records in a buffer, and leaves its position at the first unreadable one. */
+    public static void readRecords(ByteBuffer all, Consumer<ByteBuffer> reader) {
         while (hasRecord(all)) {
             int length = all.getInt();
             reader.accept(all.slice(all.position() + Integer.BYTES, length));
@@ -71,14 +75,29 @@ public final class RecordFile implements Closeable {
      * Replaces a file's records with a function of them, as {@link #create} does. The old records are mapped, so large
      * ones take no heap. They are invalid after the call.
      */
-    public static void rewrite(Path path, UnaryOperator<List<ByteBuffer>> change, boolean durable) throws IOException {
+    public static void rewrite(Path path, UnaryOperator<List<ByteBuffer>> change) throws IOException {
         try (Arena arena = Arena.ofConfined();
                 FileChannel old = PrivateFiles.open(
                         path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             List<ByteBuffer> records = new ArrayList<>();
             readRecords(
                     old.map(FileChannel.MapMode.READ_ONLY, 0, old.size(), arena).asByteBuffer(), records::add);
-            createFrom(path, change.apply(records), durable).close();
+            createFrom(path, change.apply(records)).close();
+        }
+    }
+
+    /** Searches the rest of a buffer for a readable record that starts with a matching number. */
+    public static boolean containsRecord(ByteBuffer rest, LongPredicate firstLong) {
+        return IntStream.rangeClosed(rest.position(), rest.limit() - HEADER - Long.BYTES)
+                .anyMatch(at -> firstLong.test(rest.getLong(at + HEADER))
+                        && hasRecord(rest.duplicate().position(at)));
+    }
+
+    /** Appends a record to an existing file, and fsyncs it. After a failure, the file must not be appended to again. */
+    public static void appendDurably(Path path, byte[] record) throws IOException {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
+            write(file, ByteBuffer.wrap(record));
+            file.force(false);
         }
     }
 
@@ -87,10 +106,12 @@ public final class RecordFile implements Closeable {
         return bytes;
     }
 
-    /** Appends a record. After a failure, the file is as before. */
-    public void append(byte[] written) throws IOException {
+    /** Appends records. After a failure, the file is as before. */
+    public void append(byte[]... records) throws IOException {
         try {
-            write(channel, ByteBuffer.wrap(written));
+            for (byte[] each : records) {
+                write(channel, ByteBuffer.wrap(each));
+            }
         } catch (IOException failure) {
             channel.truncate(bytes);
             channel.position(bytes);
@@ -106,22 +127,18 @@ public final class RecordFile implements Closeable {
 
     /** Replaces all records in one step. After a failure, the file is as before. */
     public void replace(List<byte[]> records) throws IOException {
-        RecordFile next = create(path, records, durable);
+        RecordFile next = create(path, records);
         channel.close();
         channel = next.channel;
         bytes = next.bytes;
     }
 
-    /**
-     * Creates a file with all its records in one step, in place of an existing one.
-     *
-     * @param durable whether this and {@link #replace} wait for the disk. If not, a power cut can leave the file empty
-     */
-    public static RecordFile create(Path path, List<byte[]> records, boolean durable) throws IOException {
-        return createFrom(path, records.stream().map(ByteBuffer::wrap).toList(), durable);
+    /** Durably creates a file with all its records in one step, in place of an existing one. */
+    public static RecordFile create(Path path, List<byte[]> records) throws IOException {
+        return createFrom(path, records.stream().map(ByteBuffer::wrap).toList());
     }
 
-    private static RecordFile createFrom(Path path, List<ByteBuffer> records, boolean durable) throws IOException {
+    private static RecordFile createFrom(Path path, List<ByteBuffer> records) throws IOException {
         Path part = path.resolveSibling(path.getFileName() + PART);
         FileChannel next = PrivateFiles.open(
                 part, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
@@ -129,16 +146,13 @@ public final class RecordFile implements Closeable {
             for (ByteBuffer each : records) {
                 write(next, each);
             }
-            if (durable) {
-                AtomicFiles.renameDurably(part, path);
-            } else {
-                AtomicFiles.rename(part, path);
-            }
+            AtomicFiles.renameDurably(part, path);
         } catch (IOException failure) {
             next.close();
+            Files.deleteIfExists(part);
             throw failure;
         }
-        return new RecordFile(path, durable, next, next.position());
+        return new RecordFile(path, next, next.position());
     }
 
     @Override

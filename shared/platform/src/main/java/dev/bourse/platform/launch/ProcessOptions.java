@@ -8,6 +8,7 @@ import dev.bourse.platform.config.store.ConfigurationOptions;
 import dev.bourse.platform.management.ManagementOptions;
 import dev.bourse.platform.telemetry.LatencyThresholds;
 import dev.bourse.platform.telemetry.LoggingOptions;
+import java.util.Arrays;
 import java.util.Set;
 
 /**
@@ -35,8 +36,14 @@ record ProcessOptions(
         boolean standalone = groups.length > 1;
         // Declares the market's settings in every process, so that all processes can be given the same ones.
         MarketOptions.from(settings);
-        if (!standalone && ANALYSIS_GROUPS.contains(groups[0].name()) && settings.flag("cluster.join", true)) {
-            settings.provide(LogFolder.KEY, LogFolder.ofCluster(settings).toString());
+        if (Arrays.stream(groups).map(Group::name).anyMatch(ANALYSIS_GROUPS::contains)
+                && settings.flag("cluster.join", !standalone)) {
+            if (settings.text(LogFolder.KEY).isEmpty()) {
+                settings.provide(LogFolder.KEY, LogFolder.ofCluster(settings).toString());
+            }
+            if (settings.text(LogFolder.KEY).isEmpty()) {
+                settings.fault(LogFolder.KEY, "must be a directory in a cluster, which recovers from it, but is empty");
+            }
         }
         return new ProcessOptions(
                 ClusterOptions.from(settings, !standalone),

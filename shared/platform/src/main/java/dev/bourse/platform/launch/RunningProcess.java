@@ -204,7 +204,12 @@ final class RunningProcess {
     private Future<HttpServer> listen(Membership joined) {
         Node node = joined.node();
         return new ManagementServer(
-                        node.vertx(), options.management(), telemetry, node.instruments(), joined.registry()::view)
+                        node.vertx(),
+                        options.management(),
+                        telemetry,
+                        node.instruments(),
+                        joined.registry()::view,
+                        joined.registry()::acceptLoss)
                 .listen()
                 .onSuccess(listening -> management = listening);
     }

@@ -10,6 +10,9 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent") // the array never changes, and equals compares its content
 public record Checkpoint(long sequence, byte[] bytes) {
+    /** Replaces checkpoints whose loss an operator has accepted. */
+    public static final Checkpoint LOST = new Checkpoint(0, new byte[0]);
+
     @Override
     public boolean equals(Object other) {
         return other instanceof Checkpoint that && sequence == that.sequence && Arrays.equals(bytes, that.bytes);

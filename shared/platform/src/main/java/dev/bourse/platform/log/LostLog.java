@@ -9,7 +9,20 @@ public final class LostLog {
     /** Minimum size of an entry in the log. */
     private static final long MIN_BYTES = 64;
 
+    /** More batches than a partition writes in 30 years at 1,000 per second. */
+    private static final long LOSS_STEP = 1_000_000_000_000L;
+
     private LostLog() {}
+
+    /** The sequence after which a log continues once an operator has given it up, in the loss with this number. */
+    public static long afterAcceptedLoss(long loss) {
+        return loss * LOSS_STEP;
+    }
+
+    /** Whether the gap between two sequences comes from {@link #afterAcceptedLoss}. Its real size is unknown. */
+    public static boolean isAcceptedGap(long before, long after) {
+        return after > before + 1 && after % LOSS_STEP == 1;
+    }
 
     /** Whether a log is lost. {@code known} is the newest batch in a checkpoint of a reader, or 0. */
     public static boolean isGone(LogHead head, long known) {

@@ -22,6 +22,41 @@ public final class PartitionLog {
     private long trimmed;
     private long spareBytes;
 
+    /** An empty log whose first entry will follow this sequence. */
+    public static PartitionLog startingAfter(long sequence) {
+        PartitionLog log = new PartitionLog();
+        log.last = sequence;
+        return log;
+    }
+
+    /** Whether this log predates a writer, or lacks that writer's entries up to a sequence. */
+    public boolean isBehind(long ofEpoch, long sequence) {
+        return epoch < ofEpoch || (epoch == ofEpoch && last < sequence);
+    }
+
+    /**
+     * Replaces the entries with those of a writer's copy, if this log is behind it. Readers keep their slots.
+     *
+     * @param hadReaders whether slots may have been lost together with entries
+     */
+    public void install(long ofEpoch, PartitionLog copy, boolean hadReaders) {
+        if (!isBehind(ofEpoch, copy.last)) {
+            return;
+        }
+        if (hadReaders && (epoch == 0 || last < copy.last)) {
+            readers.holdForUnknownReaders(copy.first() - 1);
+        }
+        epoch = ofEpoch;
+        entries.clear();
+        entries.addAll(copy.entries);
+        last = copy.last;
+        bytes = copy.bytes;
+        mark = copy.mark;
+        note = copy.note;
+        trimmed = Math.min(trimmed, mark.sequence());
+        dropTrimmed();
+    }
+
     /**
      * Starts a writer's epoch. From now on, earlier writers are rejected. If the epoch is lower than that of the log,
      * nothing changes, so compare it with {@link LogHead#epoch} of {@link #head}.

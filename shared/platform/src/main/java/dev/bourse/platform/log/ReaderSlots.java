@@ -46,6 +46,11 @@ final class ReaderSlots {
         }
     }
 
+    /** Stands in for readers whose slots were lost, and expires like the slot of a dead reader. */
+    void holdForUnknownReaders(long after) {
+        slots.put("", new Slot(after, 0));
+    }
+
     void release(String reader) {
         slots.remove(reader);
     }

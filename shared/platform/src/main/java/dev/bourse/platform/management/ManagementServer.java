@@ -2,6 +2,7 @@ package dev.bourse.platform.management;
 
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.HttpListener;
@@ -10,6 +11,9 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.replica.StoreUnavailableException;
+import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import io.vertx.core.Future;
@@ -26,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -40,6 +45,7 @@ public final class ManagementServer {
     private final PrometheusTelemetry telemetry;
     private final InstrumentAdmin instruments;
     private final Supplier<Future<JsonObject>> cluster;
+    private final Function<Boolean, Future<JsonObject>> acceptLoss;
 
     /** @param cluster returns the answer to {@code GET /v1/cluster} */
     public ManagementServer(
@@ -47,7 +53,9 @@ public final class ManagementServer {
             ManagementOptions options,
             PrometheusTelemetry telemetry,
             InstrumentRegistry instruments,
-            Supplier<Future<JsonObject>> cluster) {
+            Supplier<Future<JsonObject>> cluster,
+            Function<Boolean, Future<JsonObject>> acceptLoss) {
+        this.acceptLoss = acceptLoss;
         this.vertx = vertx;
         this.options = options;
         this.telemetry = telemetry;
@@ -68,8 +76,9 @@ public final class ManagementServer {
     }
 
     private Router router(Contract contract) {
-        Operations operations =
-                new Operations(contract).put("cluster", request -> cluster.get().map(Reply::ok));
+        Operations operations = new Operations(contract)
+                .put("cluster", request -> cluster.get().map(Reply::ok))
+                .put("acceptLoss", this::acceptLoss);
         instruments.addTo(operations);
         Router router = Router.router(vertx);
         router.get("/health/live")
@@ -85,6 +94,21 @@ public final class ManagementServer {
             return operations.answer(operation, call);
         }));
         return router;
+    }
+
+    private Future<Reply> acceptLoss(ApiRequest request) {
+        return acceptLoss
+                .apply(new Body.LossConfirmation(Fields.of(request.body()))
+                        .confirm()
+                        .flag())
+                .map(Reply::ok)
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof StoreUnavailableException
+                                ? Problem.of(
+                                                ErrorCode.UNAVAILABLE,
+                                                "Cannot assess the loss yet: " + failure.getMessage())
+                                        .retryAfter(1)
+                                : failure));
     }
 
     private void authorise(HttpServerRequest request) {

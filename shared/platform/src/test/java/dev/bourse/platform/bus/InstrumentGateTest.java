@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.partition.Partitions;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -66,8 +67,29 @@ class InstrumentGateTest {
         assertThat(passes(gate, 64, 128)).isFalse();
     }
 
+    @Test
+    void aProcessThatCannotRefreshItsInstrumentsDropsNothing() {
+        Promise<Void> requested = Promise.promise();
+        InstrumentGate gate = on(() -> new InstrumentGate(
+                vertx,
+                Partitions.DEFAULT,
+                SHORT,
+                known::contains,
+                () -> {
+                    requested.complete();
+                    return Promise.<Void>promise().future();
+                },
+                opened::tryComplete));
+        assertThat(passes(gate, 64)).isFalse();
+
+        requested.future().await();
+
+        assertThat(passes(gate, 64)).isFalse();
+    }
+
     private InstrumentGate gate(Duration grace) {
-        return on(() -> new InstrumentGate(vertx, Partitions.DEFAULT, grace, known::contains, opened::tryComplete));
+        return on(() -> new InstrumentGate(
+                vertx, Partitions.DEFAULT, grace, known::contains, Future::succeededFuture, opened::tryComplete));
     }
 
     private boolean passes(InstrumentGate gate, int... instruments) {

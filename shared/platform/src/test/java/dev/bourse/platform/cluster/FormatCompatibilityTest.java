@@ -16,22 +16,16 @@ import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.snapshot.VersionException;
-import dev.bourse.platform.cluster.member.FirstValue;
 import dev.bourse.platform.cluster.ownership.AcquireLease;
 import dev.bourse.platform.cluster.ownership.GiveBackLease;
 import dev.bourse.platform.cluster.ownership.Lease;
 import dev.bourse.platform.cluster.registry.InstrumentRow;
-import dev.bourse.platform.cluster.replay.LogProcessors;
 import dev.bourse.platform.cluster.replay.LogSerializers;
-import dev.bourse.platform.cluster.replay.SaveCheckpoint;
 import dev.bourse.platform.log.AppendResult;
-import dev.bourse.platform.log.Checkpoint;
-import dev.bourse.platform.log.Checkpoints;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogHead;
 import dev.bourse.platform.log.LogMark;
 import dev.bourse.platform.log.LogSlice;
-import dev.bourse.platform.log.Overflow;
 import dev.bourse.platform.log.PartitionLog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +34,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -107,11 +100,9 @@ class FormatCompatibilityTest {
                 Arguments.of("head", new LogHead(7, 5, 6, 99, MARK, new byte[] {3})),
                 Arguments.of("slice", new LogSlice(5, 6, ENTRIES)),
                 Arguments.of("result", new AppendResult(AppendResult.Outcome.FENCED, 6, 99)),
-                Arguments.of("checkpoints", new Checkpoints(7, List.of(new Checkpoint(6, new byte[] {1})))),
                 Arguments.of("lease", new Lease(1_700_000_000_000L, "node")),
                 Arguments.of("acquire", new AcquireLease("node", Set.of("dead"), 1_700_000_000_000L)),
-                Arguments.of("give-back", new GiveBackLease("node", 7)),
-                Arguments.of("first-value", new FirstValue(64)));
+                Arguments.of("give-back", new GiveBackLease("node", 7)));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -119,28 +110,6 @@ class FormatCompatibilityTest {
     void storedAndSentObjectsOfTheLastReleaseAreRead(String name, Object form) {
         assertThat(read(name)).isEqualTo(form);
         assertThat(cluster.toData(form).toByteArray()).isEqualTo(bytes(name));
-    }
-
-    static Stream<Arguments> calls() {
-        return Stream.of(
-                Arguments.of("open", new LogProcessors.Open(7)),
-                Arguments.of(
-                        "append",
-                        new LogProcessors.Append(7, ENTRIES, Optional.of(MARK), 1_000_000, Overflow.DROP_OLDEST)),
-                Arguments.of("trim", new LogProcessors.Trim(5)),
-                Arguments.of("read", new LogProcessors.Read(5, 1_000)),
-                Arguments.of("look", new LogProcessors.Head()),
-                Arguments.of("keep", new SaveCheckpoint(7, new Checkpoint(6, new byte[] {1}), 5)),
-                Arguments.of("keep-nothing", new SaveCheckpoint(7)));
-    }
-
-    /** These types have no equals method, so the test writes the object again. */
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("calls")
-    void logOperationsOfTheLastReleaseAreRead(String name, Object call) {
-        assertThat(cluster.toData(call).toByteArray()).isEqualTo(bytes(name));
-        assertThat(read(name)).hasSameClassAs(call);
-        assertThat(cluster.toData(read(name)).toByteArray()).isEqualTo(bytes(name));
     }
 
     @Test

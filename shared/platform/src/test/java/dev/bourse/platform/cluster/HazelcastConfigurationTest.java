@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
-import com.hazelcast.config.PartitionGroupConfig.MemberGroupType;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.PauseDetector;
@@ -29,13 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Combines the settings with {@code cluster.xml}. */
 class HazelcastConfigurationTest {
-    private static final List<String> MAPS = List.of(
-            "bourse.leases",
-            "bourse.counters",
-            "bourse.participants",
-            "bourse.instruments",
-            "bourse.log.ticks",
-            "bourse.checkpoints.state");
+    private static final List<String> MAPS = List.of("bourse.leases", "bourse.participants", "bourse.log.ticks");
 
     @Test
     void withAMinimumFewerMembersCannotChangeBoursesMaps() {
@@ -69,8 +62,8 @@ class HazelcastConfigurationTest {
     }
 
     @Test
-    void everyMapHasTheConfiguredBackupsAtTheConfiguredDistance() {
-        Config config = config(Map.of("cluster.backups", "2", "cluster.backup-apart", "host"));
+    void everyMapHasTheConfiguredBackupsAndTheMemberNamesItsFailureDomain() {
+        Config config = config(Map.of("cluster.backups", "2", "cluster.failure-domain", "east"));
 
         assertThat(config.getMapConfigs().values())
                 .extracting(MapConfig::getTotalBackupCount)
@@ -81,9 +74,8 @@ class HazelcastConfigurationTest {
                 .containsOnly("bourse.leases");
         assertThat(config.getMultiMapConfig("__vertx.subs").getAsyncBackupCount())
                 .isEqualTo(2);
-        assertThat(config.getPartitionGroupConfig().isEnabled()).isTrue();
-        assertThat(config.getPartitionGroupConfig().getGroupType()).isEqualTo(MemberGroupType.HOST_AWARE);
-        assertThat(config(Map.of()).getPartitionGroupConfig().isEnabled()).isFalse();
+        assertThat(config.getMemberAttributeConfig().getAttribute(ClusterNames.FAILURE_DOMAIN))
+                .isEqualTo("east");
     }
 
     @Test
@@ -94,24 +86,15 @@ class HazelcastConfigurationTest {
                         .getMergePolicyConfig()
                         .getPolicy())
                 .isEqualTo("DiscardMergePolicy");
-        assertThat(config.findMapConfig("bourse.checkpoints.state")
-                        .getMergePolicyConfig()
-                        .getPolicy())
-                .isEqualTo("DiscardMergePolicy");
+
         assertThat(config.findMapConfig("bourse.leases").getMergePolicyConfig().getPolicy())
                 .isEqualTo(HighestMergePolicy.class.getName());
     }
 
-    /** Hazelcast may merge the half that worked into the suspended one. */
     @Test
-    void afterASplitIntoEqualHalvesTheHigherLogStays() {
+    void theMinimumDefaultsToHalfOfTheSize() {
         Config config = config(Map.of("cluster.size", "6"));
 
-        for (String map : List.of("bourse.log.ticks", "bourse.log.signals", "bourse.checkpoints.state")) {
-            assertThat(config.findMapConfig(map).getMergePolicyConfig().getPolicy())
-                    .as(map)
-                    .isEqualTo(HighestMergePolicy.class.getName());
-        }
         assertThat(config.getSplitBrainProtectionConfig(ClusterNames.QUORUM).getMinimumClusterSize())
                 .isEqualTo(3);
     }

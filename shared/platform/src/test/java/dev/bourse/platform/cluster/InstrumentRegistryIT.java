@@ -9,9 +9,11 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentChange;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import dev.bourse.platform.cluster.registry.MapType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -61,8 +63,10 @@ class InstrumentRegistryIT {
         try (TestNode node = TestNode.alone()) {
             InstrumentRegistry registry = node.node().instruments();
             registry.add(draft("A", 100)).await();
-            node.node().hazelcast().getMap("bourse.symbols").clear();
-            node.node().hazelcast().getMap("bourse.counters").clear();
+            node.node()
+                    .maps()
+                    .update(MapType.COUNTERS, "instrument.id", found -> Optional.empty())
+                    .await();
 
             assertThat(registry.addAll(List.of(draft("A", 100), draft("B", 200)))
                             .await())

@@ -10,7 +10,6 @@ import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
-import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.platform.cluster.ownership.Lease;
 import dev.bourse.platform.cluster.replay.Logs;
@@ -19,6 +18,7 @@ import dev.bourse.platform.log.Checkpoint;
 import dev.bourse.platform.log.Checkpoints;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.replica.StoreUnavailableException;
 import dev.bourse.platform.telemetry.Health;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -37,7 +37,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** After a split, two halves of a cluster are joined again, and the data of one half remains. */
+/** After a split, two halves of a cluster are joined again, and no acknowledged data is lost. */
 class SplitBrainIT {
     private static final int PARTITIONS = 8;
 
@@ -74,12 +74,14 @@ class SplitBrainIT {
                         Health.Status.down("suspended: the 1 visible members are exactly half of 2, without the"
                                 + " oldest member"));
         write(nodes.get(0), 3);
-        Future<?> refused = others.getFirst().node().logs().ticks().append(0, term, entries(1, 99), Optional.empty());
-        assertThatThrownBy(() -> refused.await()).isInstanceOf(SplitBrainProtectionException.class);
+        Future<?> refused =
+                others.getFirst().node().logs().ticks().append(0, term + 1, entries(1, 99), Optional.empty());
+        assertThatThrownBy(() -> refused.await()).isInstanceOf(StoreUnavailableException.class);
 
         heal();
         for (TestNode node : nodes) {
-            await().until(() -> data(node), equalTo(written(term, last)));
+            await().ignoreException(StoreUnavailableException.class)
+                    .until(() -> data(node), equalTo(written(term, last)));
         }
         assertThat(leases()).hasSize(PARTITIONS);
     }
@@ -100,7 +102,7 @@ class SplitBrainIT {
     }
 
     @Test
-    void ifBothHalvesWorkedTheDataOfExactlyOneRemains() {
+    void ifBothHalvesWorkInOneDirectoryEachContinuesTheOthersData() {
         start(cluster, 2);
         await().until(() -> held(nodes), equalTo(PARTITIONS));
         write(nodes.get(0), 4);
@@ -110,16 +112,16 @@ class SplitBrainIT {
         await().until(
                         () -> nodes.stream().map(node -> held(List.of(node))).toList(),
                         equalTo(List.of(PARTITIONS, PARTITIONS)));
-        long before = last;
+
         write(nodes.get(0), 3);
-        List<List<Long>> one = written(term, last);
-        last = before;
+
         write(nodes.get(1), 14);
 
         heal();
-        List<List<Long>> other = written(term, last);
-        await().until(() -> data(nodes.get(0)).equals(data(nodes.get(1)))
-                && List.of(one, other).contains(data(nodes.get(0))));
+        for (TestNode node : nodes) {
+            await().ignoreException(StoreUnavailableException.class)
+                    .until(() -> data(node), equalTo(written(term, last)));
+        }
         // Each partition has one epoch, and all earlier owners have stopped.
         await().until(() -> {
             Map<String, Long> all = new TreeMap<>();

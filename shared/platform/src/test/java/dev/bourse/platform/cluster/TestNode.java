@@ -98,15 +98,17 @@ public final class TestNode implements AutoCloseable {
                                 telemetry,
                                 Clock.SYSTEM,
                                 UnaryOperator.identity())
-                        .compose(joined ->
-                                dataMembers(joined) < options.quorum().minimum()
-                                                || 2 * dataMembers(joined)
-                                                        <= options.quorum().size()
-                                        ? Future.succeededFuture(joined)
-                                        : joined.agree()
-                                                .map(joined)
-                                                .recover(refused -> joined.leave()
-                                                        .transform(left -> Future.<Membership>failedFuture(refused))))
+                        .compose(joined -> dataMembers(joined)
+                                                < Math.max(
+                                                        options.quorum().minimum(),
+                                                        options.logs().folders())
+                                        || 2 * dataMembers(joined)
+                                                <= options.quorum().size()
+                                ? Future.succeededFuture(joined)
+                                : joined.agree()
+                                        .map(joined)
+                                        .recover(refused -> joined.leave()
+                                                .transform(left -> Future.<Membership>failedFuture(refused))))
                         .await(),
                 telemetry);
     }
@@ -186,6 +188,7 @@ public final class TestNode implements AutoCloseable {
         public TestNode start(String... groups) {
             Map<String, String> all = new HashMap<>(settings);
             all.putIfAbsent("cluster.config", CONFIG.toString());
+            all.putIfAbsent("log.folder", Path.of("target", "clusters", name).toString());
             all.put("cluster.name", name);
             all.put("cluster.port", String.valueOf(port));
             all.put("cluster.members", "127.0.0.1:" + port + ",127.0.0.1:" + (port + 1) + ",127.0.0.1:" + (port + 2));

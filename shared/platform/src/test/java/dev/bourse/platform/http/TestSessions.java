@@ -54,8 +54,7 @@ public final class TestSessions implements SessionSource {
                 node.member(),
                 node.ownership(),
                 node.logs(),
-                node.news(),
-                node.chat(),
+                node.maps(),
                 node.instruments(),
                 node.telemetry(),
                 clock);

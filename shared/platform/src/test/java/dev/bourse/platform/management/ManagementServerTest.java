@@ -165,7 +165,13 @@ class ManagementServerTest {
     private int listen(Optional<String> token) {
         ManagementOptions options =
                 new ManagementOptions(new HostPort("127.0.0.1", 0), token, HttpOptions.from(Settings.of(Map.of())));
-        return new ManagementServer(vertx, options, telemetry, registry, () -> Future.failedFuture("no cluster"))
+        return new ManagementServer(
+                        vertx,
+                        options,
+                        telemetry,
+                        registry,
+                        () -> Future.failedFuture("no cluster"),
+                        confirm -> Future.succeededFuture(JsonObject.of("accepted", confirm)))
                 .listen()
                 .await()
                 .actualPort();

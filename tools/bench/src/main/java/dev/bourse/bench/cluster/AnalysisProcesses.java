@@ -9,10 +9,14 @@ import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.state.StateGroup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -26,6 +30,7 @@ final class AnalysisProcesses implements AutoCloseable {
 
     private final LocalCluster cluster = new LocalCluster(LOGS);
     private final List<String> members = SettingSources.asArguments(LocalCluster.isolated(List.of("127.0.0.1")));
+    private final Path folder = LOGS.resolve("cluster-" + UUID.randomUUID());
     private final String heap;
 
     private AnalysisProcesses(String heap) {
@@ -113,6 +118,7 @@ final class AnalysisProcesses implements AutoCloseable {
 
     private void launch(String name, List<String> command) {
         command.addAll(members);
+        command.add("--log.folder=" + folder);
         command.add("--management.port=0");
         cluster.start(name, command).awaitUp();
     }
@@ -142,5 +148,12 @@ final class AnalysisProcesses implements AutoCloseable {
     @Override
     public void close() {
         cluster.close();
+        try (Stream<Path> files = Files.walk(Files.createDirectories(folder))) {
+            for (Path file : files.toList().reversed()) {
+                Files.delete(file);
+            }
+        } catch (IOException undeletable) {
+            throw new UncheckedIOException(undeletable);
+        }
     }
 }

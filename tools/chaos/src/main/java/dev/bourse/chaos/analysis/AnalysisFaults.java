@@ -9,8 +9,7 @@ import java.util.List;
 
 /**
  * Injects faults into a cluster at random times. Each seed uses only some kinds of faults, because a fault that is
- * always present hides the bugs that only appear without it. The faults stay within what the cluster promises to
- * survive: a majority is left, or all processes die and keep their files.
+ * always present hides the bugs that only appear without it. Faults overlap freely, and hit any number of processes.
  */
 final class AnalysisFaults {
     /** The longest pause and the longest partition. */
@@ -28,6 +27,7 @@ final class AnalysisFaults {
      */
     private final long denseNanos;
 
+    private int lostDisks;
     private boolean partitioned;
     private boolean ended;
 
@@ -42,15 +42,16 @@ final class AnalysisFaults {
         CLOCK_STEP,
         FULL_DISK,
         TORN_WRITE,
-        KILL_ALL
+        KILL_ALL,
+        POWER_LOSS,
+        LOST_DISK
     }
 
     AnalysisFaults(World world, SimulatedCluster cluster) {
         this.world = world;
         this.cluster = cluster;
         for (Kind kind : Kind.values()) {
-            boolean possible =
-                    kind.compareTo(Kind.FULL_DISK) < 0 || cluster.layout().folders() != Deployment.Folders.NONE;
+            boolean possible = kind != Kind.LOST_DISK || cluster.layout().folders() != Deployment.Folders.SHARED;
             if (possible && world.chance(0.5)) {
                 kinds.add(kind);
             }
@@ -63,6 +64,10 @@ final class AnalysisFaults {
         if (!kinds.isEmpty()) {
             later();
         }
+    }
+
+    int lostDisks() {
+        return lostDisks;
     }
 
     /** Begins no further fault. Those that have begun end by themselves. */
@@ -124,26 +129,47 @@ final class AnalysisFaults {
             case TORN_WRITE ->
                 during("a write kills", () -> disk.killAtChange(world.random().nextInt(1, 20)), disk::repair);
             case KILL_ALL -> killAll();
+            case POWER_LOSS -> withOthers(process).forEach(this::cutPower);
+            case LOST_DISK -> {
+                process.kill();
+                cluster.replaceDisk(process.name());
+                lostDisks++;
+            }
         }
         return true;
     }
 
     private boolean isAllowed(Kind kind, SimulatedCluster.Instance victim) {
         return switch (kind) {
-            case KILL, PAUSE, TORN_WRITE -> canSpare(victim);
-            case STOP -> canSpare(victim) && victim.isUp();
-            case PARTITION -> canSpare(victim) && !partitioned;
-            case KILL_ALL -> !partitioned;
-            case LOST_MESSAGES, CONGESTION, FAILED_CHANGES, CLOCK_STEP, FULL_DISK -> true;
+            case STOP -> victim.isUp();
+            case PARTITION, KILL_ALL -> !partitioned;
+            // With all disks empty, the cluster would be a new one.
+            case LOST_DISK -> lostDisks < 2 && victim.isUp() && cluster.layout().hasData(victim.process.name());
+            case KILL,
+                    PAUSE,
+                    TORN_WRITE,
+                    POWER_LOSS,
+                    LOST_MESSAGES,
+                    CONGESTION,
+                    FAILED_CHANGES,
+                    CLOCK_STEP,
+                    FULL_DISK -> true;
         };
     }
 
-    /** Whether a majority of the data members would still work without the victim. */
-    private boolean canSpare(SimulatedCluster.Instance victim) {
-        long others = cluster.instances().stream()
-                .filter(other -> !other.equals(victim) && other.works())
-                .count();
-        return 2 * others > cluster.layout().processes().size() - 1;
+    private List<SimulatedProcess> withOthers(SimulatedProcess victim) {
+        return cluster.instances().stream()
+                .map(instance -> instance.process)
+                .filter(process -> process.equals(victim) || world.chance(0.25))
+                .toList();
+    }
+
+    private void cutPower(SimulatedProcess victim) {
+        SimulatedDisk disk = cluster.disk(victim.name());
+        cluster.instances().stream()
+                .filter(instance -> cluster.disk(instance.process.name()).equals(disk))
+                .forEach(instance -> instance.process.kill());
+        disk.losePower();
     }
 
     private Duration duration() {
@@ -159,7 +185,7 @@ final class AnalysisFaults {
 
     private void partition(SimulatedProcess process) {
         partitioned = true;
-        world.network().partition(List.of(process));
+        world.network().partition(withOthers(process));
         world.after(duration(), () -> {
             partitioned = false;
             world.network().heal();

@@ -6,6 +6,7 @@ import dev.bourse.chaos.seed.World;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.replica.LossReport;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
@@ -28,7 +29,10 @@ public final class AnalysisSimulation implements SeededSimulation {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /** Time after the last fault has begun. It may last for 25 s. */
-    private static final int RECOVERY_SECONDS = 90;
+    private static final int RECOVERY_SECONDS = 120;
+
+    /** By now, all members are back, and an operator gives up the disks that were lost. */
+    private static final int OPERATOR_SECONDS = 50;
 
     private final Map<Integer, Undisturbed> undisturbed = new ConcurrentHashMap<>();
 
@@ -48,12 +52,11 @@ public final class AnalysisSimulation implements SeededSimulation {
         List<String> problems = List.of();
         for (int second = 0; second < RECOVERY_SECONDS; second++) {
             world.runFor(SECOND);
-            if (cluster.oracle().isRenumbered()) {
-                world.count("other ids before the first tick, not compared");
-                return;
+            if (second == OPERATOR_SECONDS && faults.lostDisks() > 0) {
+                acceptLoss(world, cluster, faults.lostDisks());
             }
             problems = cluster.problems();
-            if (problems.isEmpty()) {
+            if (problems.isEmpty() && !cluster.oracle().isLossAccepted()) {
                 problems = expected.differences(states(world, bus, expected.tape), cluster.oracle());
             }
             if (problems.isEmpty()) {
@@ -61,6 +64,18 @@ public final class AnalysisSimulation implements SeededSimulation {
             }
         }
         throw new AssertionError(RECOVERY_SECONDS + " s after the faults: " + problems);
+    }
+
+    private static void acceptLoss(World world, SimulatedCluster cluster, int lostDisks) {
+        LossReport report = cluster.acceptLoss(false).orElseThrow();
+        world.note("the operator accepts " + report);
+        if (report.losesData()) {
+            world.check(lostDisks > 1, () -> "one lost disk has lost data: " + report);
+            cluster.oracle().acceptLoss();
+        }
+        if (cluster.acceptLoss(true).orElseThrow().accepted()) {
+            world.count(report.losesData() ? "loss accepted" : "confirmed without a loss");
+        }
     }
 
     /** The newest state of each instrument, as far as the owners answer. */

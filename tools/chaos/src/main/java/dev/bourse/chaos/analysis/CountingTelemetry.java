@@ -8,6 +8,7 @@ import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Hop;
 import dev.bourse.platform.telemetry.Telemetry;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 
 /** Passes the counters of rare situations to the world, which shows whether the seeds reach them. */
@@ -24,7 +25,10 @@ final class CountingTelemetry implements Telemetry, FlowCounters {
     private final World world;
     private final Health health = new Health();
 
-    CountingTelemetry(World world) {
+    private final BooleanSupplier lossAccepted;
+
+    CountingTelemetry(World world, BooleanSupplier lossAccepted) {
+        this.lossAccepted = lossAccepted;
         this.world = world;
     }
 
@@ -85,12 +89,14 @@ final class CountingTelemetry implements Telemetry, FlowCounters {
     }
 
     /**
-     * No fault destroys all copies, so no batch may be lost. Only a replaced owner of classification may miss states,
-     * which does no harm.
+     * No batch may be lost until an operator accepts it. Only a replaced owner of classification may miss states, which
+     * does no harm.
      */
     @Override
     public void lost(Stage stage, long batches) {
-        world.check(stage == Stage.STATES, () -> batches + " batches of " + stage.wireName() + " are lost");
+        world.check(
+                stage == Stage.STATES || lossAccepted.getAsBoolean(),
+                () -> batches + " batches of " + stage.wireName() + " are lost");
     }
 
     @Override

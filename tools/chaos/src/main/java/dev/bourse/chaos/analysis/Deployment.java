@@ -27,7 +27,6 @@ record Deployment(
 
     /** Where the logs are copied. */
     enum Folders {
-        NONE,
         SHARED,
         ONE_FOR_EACH
     }
@@ -35,13 +34,21 @@ record Deployment(
     /** One process with all groups, and room for everything. */
     static Deployment singleProcess() {
         return new Deployment(
-                Map.of("all", STAGES), Folders.NONE, 1 << 22, 1 << 22, BatchOptions.DEFAULT, Pacing.DEFAULT, Map.of());
+                Map.of("all", STAGES),
+                Folders.SHARED,
+                1 << 22,
+                1 << 22,
+                BatchOptions.DEFAULT,
+                Pacing.DEFAULT,
+                Map.of());
     }
 
     static Deployment of(World world) {
         Map<String, List<String>> processes = new TreeMap<>();
         if (world.chance(0.5)) {
             STAGES.forEach(group -> List.of(1, 2).forEach(number -> processes.put(group + number, List.of(group))));
+        } else if (world.chance(0.3)) {
+            STAGES.forEach(group -> processes.put(group, List.of(group)));
         } else {
             List.of("a", "b", "c").forEach(name -> processes.put(name, STAGES));
         }
@@ -55,12 +62,17 @@ record Deployment(
         processes.put("web", List.of("web"));
         return new Deployment(
                 processes,
-                world.oneOf(List.of(Folders.values())),
+                world.chance(0.25) ? Folders.SHARED : Folders.ONE_FOR_EACH,
                 world.oneOf(List.of(4_096L, 16_384L, 1L << 22)),
                 world.oneOf(List.of(4_096L, 16_384L, 1L << 20)),
                 batches,
                 pacing,
                 settings);
+    }
+
+    /** Two of each group run in two zones, and otherwise each process has its own host. */
+    String domain(String process) {
+        return process.replaceFirst(".*(\\d)", "zone-$1");
     }
 
     /** Readers are lite members, as in Kubernetes. */

@@ -13,10 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model of Hazelcast's guarantees with the timeouts of {@code cluster.xml}. The majority keeps every entry as long as
- * one member with data lives, except for the last changes of leases, whose copies are asynchronous. It removes a dead
- * member within a second and a silent one after five. A removed member finds itself alone with some old entries, until
- * it is merged again.
+ * A model of Hazelcast's guarantees with the timeouts of {@code cluster.xml}. It promises nothing about data: when
+ * members come and go, entries can be lost or revert to older values. It removes a dead member within a second and a
+ * silent one after five. A removed member finds itself alone with some old entries, until it is merged again.
  */
 final class HazelcastModel {
     static final long HEARTBEAT_TIMEOUT_MILLIS = 5_000;
@@ -67,9 +66,17 @@ final class HazelcastModel {
         /** Stores what an entry processor has changed. */
         void processed(String name, Object key, Object value, Object processor) {
             put(name, key, value);
-            if (equals(majority)) {
-                changed.processed(name, key, value, processor);
-            }
+            changed.processed(name, key, value, processor);
+        }
+
+        /** Sends no events, like a lost partition or a merge that the wrong side wins. */
+        private void replaceSomeEntries(Side other) {
+            maps.forEach((name, entries) -> List.copyOf(entries.keySet()).forEach(key -> {
+                if (world.chance(0.5)) {
+                    world.count(other.map(name).containsKey(key) ? "entry reverted" : "entry lost");
+                    entries.compute(key, (same, current) -> other.map(name).get(key));
+                }
+            }));
         }
 
         private void loseUncopiedLeases(ModelMember dead) {
@@ -82,7 +89,7 @@ final class HazelcastModel {
         }
     }
 
-    /** Is told of each value that an entry processor changes on the majority side. */
+    /** Is told of each value that an entry processor changes. */
     interface Watcher {
         void processed(String map, Object key, Object value, Object processor);
     }
@@ -110,11 +117,6 @@ final class HazelcastModel {
                 && majority.members.stream().allMatch(member -> member.process().isRunning());
     }
 
-    /** Whether this member belongs to the majority, and its heartbeats arrive there. */
-    boolean counts(ModelMember member) {
-        return majority.members.contains(member) && isHeard(member);
-    }
-
     /** Forgets all entries and members, since all processes have died. */
     void restart() {
         majority = new Side();
@@ -140,6 +142,9 @@ final class HazelcastModel {
     private void remove(ModelMember member) {
         if (majority.members.remove(member)) {
             world.note("the cluster removes " + member);
+            if (member.hasData() && world.chance(0.3)) {
+                majority.replaceSomeEntries(new Side());
+            }
             world.bus().advertise(member.process(), false);
             List<ModelMember> view = List.copyOf(majority.members);
             view.forEach(other -> other.learn(view));
@@ -188,11 +193,14 @@ final class HazelcastModel {
     }
 
     private void merge(ModelMember member) {
-        if (!isHeard(member)) {
+        if (!isHeard(member) && !majority.members.isEmpty()) {
             member.process().after(world.millis(1_000, 5_000), () -> merge(member));
             return;
         }
         world.note(member + " is merged");
+        if (world.chance(0.3)) {
+            majority.replaceSomeEntries(member.side());
+        }
         removed.remove(member);
         add(member);
         member.merged();

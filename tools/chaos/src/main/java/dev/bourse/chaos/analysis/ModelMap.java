@@ -16,15 +16,12 @@ import java.time.Duration;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -100,89 +97,12 @@ final class ModelMap {
         return change(key, null);
     }
 
-    @Nullable
-    Object get(Object key) {
-        return entries().get(key);
-    }
-
-    Object getOrDefault(Object key, Object otherwise) {
-        return entries().getOrDefault(key, otherwise);
-    }
-
-    Map<Object, Object> getAll(Set<Object> keys) {
-        Map<Object, Object> found = new LinkedHashMap<>(entries());
-        found.keySet().retainAll(keys);
-        return found;
-    }
-
-    boolean containsKey(Object key) {
-        return entries().containsKey(key);
-    }
-
-    int size() {
-        return entries().size();
-    }
-
-    boolean isEmpty() {
-        return entries().isEmpty();
-    }
-
-    Set<Object> keySet() {
-        return new LinkedHashSet<>(entries().keySet());
-    }
-
     Set<Map.Entry<Object, Object>> entrySet() {
         return new LinkedHashMap<>(entries()).entrySet();
     }
 
-    void set(Object key, Object value) {
-        requireQuorum();
-        member.side().put(name, key, value);
-    }
-
-    @Nullable
-    Object putIfAbsent(Object key, Object value) {
-        Object known = get(key);
-        if (known == null) {
-            set(key, value);
-        }
-        return known;
-    }
-
-    void putAll(Map<Object, Object> all) {
-        new TreeMap<>(all).forEach(this::set);
-    }
-
-    void delete(Object key) {
-        requireQuorum();
-        member.side().put(name, key, null);
-    }
-
-    /** No other event runs before the lock is released, so there is nothing to wait for. */
-    void lock(Object key) {
-        requireQuorum();
-    }
-
-    void lock(Object key, long lease, TimeUnit unit) {
-        requireQuorum();
-    }
-
-    void unlock(Object key) {
-        requireQuorum();
-    }
-
-    void forceUnlock(Object key) {
-        requireQuorum();
-    }
-
     private Map<Object, Object> entries() {
         return member.side().map(name);
-    }
-
-    private void requireQuorum() {
-        if (!member.hasQuorum()) {
-            throw new SplitBrainProtectionException("no quorum");
-        }
     }
 
     private CompletionStage<@Nullable Object> change(Object key, @Nullable Object value) {

@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -57,18 +58,26 @@ final class ModelMember {
     private long heard;
     private int sides;
 
-    /** @param hasData false for a lite member */
-    ModelMember(World world, HazelcastModel model, SimulatedProcess process, boolean hasData) {
+    /** @param disk the id of its directory, or empty for a lite member */
+    ModelMember(World world, HazelcastModel model, SimulatedProcess process, Optional<String> disk, String domain) {
         this.world = world;
         this.model = model;
         this.process = process;
-        this.hasData = hasData;
+        this.hasData = disk.isPresent();
+        Map<String, String> attributes = new HashMap<>(Map.of(
+                ClusterNames.NAME,
+                process.name(),
+                ClusterNames.NODE,
+                process.toString(),
+                ClusterNames.FAILURE_DOMAIN,
+                domain));
+        disk.ifPresent(id -> attributes.put(ClusterNames.DISK, id));
         events = process.lane();
         member = new MemberImpl.Builder(new Address(InetAddress.getLoopbackAddress(), process.number()))
                 .version(MemberVersion.UNKNOWN)
                 .uuid(new UUID(0, process.number()))
                 .liteMember(!hasData)
-                .attributes(Map.of(ClusterNames.NAME, process.name(), ClusterNames.NODE, process.toString()))
+                .attributes(attributes)
                 .build();
     }
 

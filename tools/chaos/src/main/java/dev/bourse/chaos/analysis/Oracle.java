@@ -3,7 +3,6 @@ package dev.bourse.chaos.analysis;
 import dev.bourse.chaos.seed.World;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PartitionNote;
-import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
@@ -13,12 +12,10 @@ import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.PartitionLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /** Sees every change of the logs, and so knows which signals the cluster has made and which ticks it has kept. */
 final class Oracle {
@@ -28,11 +25,13 @@ final class Oracle {
     private final World world;
     private final long[] acknowledged;
     private final List<NavigableMap<Long, SignalBatch>> batches = new ArrayList<>();
-    private boolean renumbered;
+    private final long[] epochs;
+    private boolean lossAccepted;
 
     Oracle(World world, int partitions) {
         this.world = world;
         acknowledged = new long[partitions];
+        epochs = new long[partitions];
         while (batches.size() < partitions) {
             batches.add(new TreeMap<>());
         }
@@ -43,28 +42,17 @@ final class Oracle {
         acknowledged[partition] = Math.max(acknowledged[partition], tick);
     }
 
-    /**
-     * If all processes die before the instruments are on a disk, the next cluster may give them other ids. That is
-     * allowed until a tick is acknowledged. The tape has fixed ids, so such a run cannot go on.
-     */
-    boolean hasIdsOfTheTape(Universe universe) {
-        if (universe.nextId() > universe.size()) {
-            world.check(
-                    Arrays.stream(acknowledged).allMatch(tick -> tick == 0)
-                            || IntStream.range(0, TickScript.INSTRUMENTS)
-                                    .allMatch(id -> universe.byId(id).isPresent()),
-                    () -> "the instruments of acknowledged ticks have other ids now");
-            renumbered = true;
-        }
-        return !renumbered;
+    /** From now on, the cluster only has to become ready again. */
+    void acceptLoss() {
+        lossAccepted = true;
     }
 
-    boolean isRenumbered() {
-        return renumbered;
+    boolean isLossAccepted() {
+        return lossAccepted;
     }
 
     void changed(String map, Object key, Object value, Object processor) {
-        if (key instanceof Integer partition && value instanceof PartitionLog log) {
+        if (!lossAccepted && key instanceof Integer partition && value instanceof PartitionLog log) {
             if (map.equals(TICKS)) {
                 checkTicks(partition, log, processor);
             } else if (map.equals(SIGNALS)) {
@@ -98,16 +86,17 @@ final class Oracle {
         if (processor instanceof LogProcessors.Append) {
             world.print(() -> "ticks " + partition + " are logged up to tick " + logged + " in " + log.head());
         }
+        boolean newOwner = log.head().epoch() > epochs[partition];
+        epochs[partition] = Math.max(epochs[partition], log.head().epoch());
         world.check(
-                logged >= acknowledged[partition],
+                !newOwner || logged >= acknowledged[partition],
                 () -> "partition " + partition + ": tick " + acknowledged[partition]
                         + " was acknowledged, but the log ends with tick " + logged);
     }
 
-    /** After a restart of all processes, a log lacks the batches that had not reached the disk. */
     private void readSignals(NavigableMap<Long, SignalBatch> known, PartitionLog log, List<LogEntry> added) {
         long last = log.head().last();
-        known.tailMap(last, false).clear();
+
         // A large append can evict its own first entries, and a log loaded from disk can have entries not seen yet.
         List<LogEntry> entries = new ArrayList<>(added);
         entries.addAll(

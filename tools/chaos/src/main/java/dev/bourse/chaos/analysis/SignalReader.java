@@ -70,6 +70,9 @@ final class SignalReader implements Group {
     }
 
     private void take(SignalBatch batch) {
+        if (oracle.isLossAccepted()) {
+            return;
+        }
         int partition = batch.header().partition();
         long sequence = batch.header().sequence();
         long before = received[partition];

@@ -21,13 +21,17 @@ import dev.bourse.platform.cluster.member.ProcessIdentity;
 import dev.bourse.platform.cluster.member.Quorum;
 import dev.bourse.platform.cluster.member.QuorumCheck;
 import dev.bourse.platform.cluster.replay.LogOptions;
+import dev.bourse.platform.cluster.store.LocalDisk;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.replica.LossReport;
+import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.state.StateGroup;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,6 +51,7 @@ final class SimulatedCluster {
     private final HazelcastModel hazelcast;
     private final Map<String, Instance> instances = new TreeMap<>();
     private final Map<String, SimulatedDisk> disks = new TreeMap<>();
+
     private final Map<String, String> settings = new HashMap<>();
 
     /** One run of a process. */
@@ -54,13 +59,18 @@ final class SimulatedCluster {
         final SimulatedProcess process;
         private final List<Group> groups;
         private final ModelMember member;
-        private final CountingTelemetry telemetry = new CountingTelemetry(world);
+        private final CountingTelemetry telemetry = new CountingTelemetry(world, oracle::isLossAccepted);
         private @Nullable Membership membership;
         private boolean up;
 
         private Instance(String name, List<String> groupNames) {
             process = world.start(name);
-            member = new ModelMember(world, hazelcast, process, layout.hasData(name));
+            member = new ModelMember(
+                    world,
+                    hazelcast,
+                    process,
+                    layout.hasData(name) ? Optional.of(diskId(name)) : Optional.empty(),
+                    layout.domain(name));
             groups = groupNames.stream().map(SimulatedCluster.this::group).toList();
         }
 
@@ -80,15 +90,18 @@ final class SimulatedCluster {
             return up && process.isRunning();
         }
 
-        /** Whether it is up, holds data, and belongs to the majority. */
-        boolean works() {
-            return isUp() && member.hasData() && hazelcast.counts(member);
-        }
-
         private void start() {
             Settings own = Settings.of(settings);
             ClusterOptions options = ClusterOptions.from(own, true);
             hazelcast.join(member);
+            process.vertx().setPeriodic(1_000, watchdog -> {
+                if (!telemetry.health().liveness().values().stream().allMatch(Health.Status::up)) {
+                    world.check(
+                            oracle.isLossAccepted(),
+                            () -> process + " exits: " + telemetry.health().liveness());
+                    process.kill();
+                }
+            });
             Clock clock = process.clock();
             PauseDetector pauses = new PauseDetector();
             pauses.heartbeatTimeout(HazelcastModel.HEARTBEAT_TIMEOUT_MILLIS);
@@ -115,7 +128,7 @@ final class SimulatedCluster {
         }
 
         private void failed(Throwable failure) {
-            world.count("failed start");
+            world.count("failed start: " + failure.getClass().getSimpleName());
             world.print(() -> "cannot start: " + failure);
             if (failure instanceof AssertionError) {
                 world.fail(failure);
@@ -160,6 +173,32 @@ final class SimulatedCluster {
         return disks.computeIfAbsent(name, first -> new SimulatedDisk(world, name));
     }
 
+    /** Gives a dead process an empty disk. */
+    void replaceDisk(String process) {
+        world.note("the disk of " + process + " is lost");
+        disks.remove(process);
+    }
+
+    /** Does what {@code bourse accept-loss} does, on any process. */
+    Optional<LossReport> acceptLoss(boolean confirm) {
+        Optional<Future<LossReport>> report = instances.values().stream()
+                .map(instance -> instance.membership)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .flatMap(Membership::store)
+                .map(store -> store.acceptLoss(confirm));
+        report.ifPresent(pending -> world.runUntil(pending::isComplete, Duration.ofSeconds(10)));
+        return report.map(Future::result);
+    }
+
+    private String diskId(String process) {
+        try {
+            return LocalDisk.identify(disk(process).path("/cluster"));
+        } catch (IOException unwritable) {
+            throw new UncheckedIOException(unwritable);
+        }
+    }
+
     /** Whether all processes have started and are members of one cluster. */
     boolean isWhole() {
         return instances.size() == layout.processes().size()
@@ -177,7 +216,9 @@ final class SimulatedCluster {
                     problems.add(instance.process + ": " + status.reason());
                 }
             });
-            if (instance.groups.getFirst() instanceof SignalReader reader && !reader.isUpToDate()) {
+            if (instance.groups.getFirst() instanceof SignalReader reader
+                    && !oracle.isLossAccepted()
+                    && !reader.isUpToDate()) {
                 problems.add(instance.process + " lacks the newest signals");
             }
         }
@@ -217,7 +258,7 @@ final class SimulatedCluster {
     private LogOptions logs(String process) {
         return new LogOptions(
                 true,
-                Optional.of(disk(process).path("/cluster")).filter(path -> layout.folders() != Deployment.Folders.NONE),
+                Optional.of(disk(process).path("/cluster")),
                 layout.folders() == Deployment.Folders.SHARED
                         ? 1
                         : layout.processes().size() - 1,

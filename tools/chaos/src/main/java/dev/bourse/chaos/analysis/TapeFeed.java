@@ -120,9 +120,7 @@ final class TapeFeed implements Feed {
     }
 
     private void offer(int partition) {
-        if (!oracle.hasIdsOfTheTape(started().node().instruments().universe())) {
-            return;
-        }
+
         TickIntake intake = started().intake();
         List<TickScript.Tick> ticks = ticks(partition);
         long now = world.now() / 1_000_000;

@@ -38,6 +38,11 @@ class AnalysisSimulationTest {
                 .as("the seeds prove nothing about what they no longer reach")
                 .contains(
                         "fault KILL_ALL",
+                        "fault POWER_LOSS",
+                        "entry lost",
+                        "entry reverted",
+                        "loss accepted",
+                        "confirmed without a loss",
                         "death during a write",
                         "write to a full disk",
                         "silent member removed",

@@ -2,33 +2,32 @@ package dev.bourse.chaos.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.hazelcast.config.Config;
-import com.hazelcast.core.HazelcastInstance;
-import dev.bourse.platform.cluster.registry.DiskMap;
+import dev.bourse.platform.cluster.registry.MapType;
+import dev.bourse.platform.cluster.registry.SharedMaps;
 import dev.bourse.platform.cluster.replay.LogOptions;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.log.Checkpoint;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogMark;
 import dev.bourse.platform.log.LogSlice;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The analysis of a process without a cluster loses no more than its last entries when the power fails. */
+/** The analysis of a process without a cluster loses nothing that was acknowledged when the power fails. */
 class LostPowerTest {
     private static final int BATCH_BYTES = 50_000;
 
     private final Vertx vertx = Vertx.vertx();
     private final SimulatedDisk disk = new SimulatedDisk(new World(1, null), "disk");
     private final Path folder = disk.path("/analysis");
-    private Config maps = new Config();
+
     private Logs logs = start();
 
     @AfterEach
@@ -37,7 +36,7 @@ class LostPowerTest {
     }
 
     @Test
-    void theLogReachesUpToTheCheckpoint() {
+    void everyAppendAndCheckpointSurvives() {
         append(1, 3);
         Checkpoint checkpoint = new Checkpoint(3, new byte[1_000]);
         logs.checkpoints("state").store(0, 1, checkpoint, 0).await();
@@ -46,7 +45,7 @@ class LostPowerTest {
         losePower();
 
         assertThat(logs.checkpoints("state").find(0).await().newestFirst()).containsExactly(checkpoint);
-        assertThat(logs.ticks().head(0).await().last()).isGreaterThanOrEqualTo(3);
+        assertThat(logs.ticks().head(0).await().last()).isEqualTo(5);
     }
 
     @Test
@@ -62,12 +61,15 @@ class LostPowerTest {
 
     @Test
     void theInstrumentsOfLoggedTicksAreKnown() throws IOException {
-        DiskMap.ofInstruments(maps).getFirst().store(1, "ACME");
+        SharedMaps.inFolder(vertx, folder)
+                .initialize(MapType.INSTRUMENTS, 1, "ACME")
+                .await();
         append(1, 1);
 
         losePower();
 
-        assertThat(DiskMap.read(folder.resolve("bourse.instruments.map"))).containsEntry(1, "ACME");
+        assertThat(SharedMaps.inFolder(vertx, folder).entries(MapType.INSTRUMENTS))
+                .containsEntry(1, "ACME");
     }
 
     private void append(long first, long last) {
@@ -81,15 +83,13 @@ class LostPowerTest {
 
     private void losePower() {
         disk.losePower();
-        maps = new Config();
+
         logs = start();
     }
 
     private Logs start() {
-        DiskMap.configure(maps, folder);
-        HazelcastInstance onlyItsConfig = (HazelcastInstance) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {HazelcastInstance.class}, (self, method, given) -> maps);
+
         LogOptions options = new LogOptions(false, Optional.of(folder), 1, 4 << 20, 1 << 20);
-        return Logs.of(vertx, onlyItsConfig, options, Clock.SYSTEM, () -> true);
+        return Logs.onDisk(vertx, options, new PrometheusTelemetry(), Clock.SYSTEM);
     }
 }

@@ -103,7 +103,7 @@ class WorldTest {
     void aDeathTearsAWriteAndAFullDiskRefusesOne() throws IOException {
         SimulatedDisk disk = new SimulatedDisk(world, "disk");
         Path path = PrivateFiles.folder(disk.path("/a/b")).resolve("records");
-        RecordFile file = RecordFile.create(path, List.of(new byte[10]), /* durable= */ false);
+        RecordFile file = RecordFile.create(path, List.of(new byte[10]));
         disk.fill(5);
         assertThatThrownBy(() -> file.append(new byte[20])).hasMessage("No space left on device");
         disk.repair();

@@ -180,9 +180,9 @@ class ManifestIT {
     }
 
     @Test
-    void productionStoresBackupsInAnotherZone() {
-        assertThat(setting(rendered("production"), "BOURSE_CLUSTER_BACKUP_APART"))
-                .isEqualTo("zone");
+    void stagingAndProductionCanEachReadTheirPodsZones() {
+        assertThat(rendered("production").toString()).contains("kind=ClusterRoleBinding", "name=bourse-zones");
+        assertThat(rendered("staging").toString()).contains("kind=ClusterRoleBinding", "name=bourse-staging-zones");
     }
 
     @Test

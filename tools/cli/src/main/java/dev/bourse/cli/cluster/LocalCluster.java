@@ -39,15 +39,15 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * The settings of a new cluster that no other process joins and that persists nothing, in a map that can be
-     * changed. Its members look for each other on the first two ports of each host. With only one port, a process that
-     * restarts on that port would form a cluster of its own.
+     * The settings of a new cluster that no other process joins, in a map that can be changed. Its members look for
+     * each other on the first two ports of each host. With only one port, a process that restarts on that port would
+     * form a cluster of its own.
      */
     public static Map<String, String> isolated(Collection<String> hosts) {
         int port = FreePorts.firstOf(1) + 1;
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("cluster.name", "local-" + UUID.randomUUID());
-        settings.put("log.folder", "");
+
         settings.put("cluster.port", String.valueOf(port));
         settings.put(
                 "cluster.members",

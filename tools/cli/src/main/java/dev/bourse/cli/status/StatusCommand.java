@@ -1,6 +1,5 @@
 package dev.bourse.cli.status;
 
-import dev.bourse.platform.config.StartFailure;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -11,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -27,22 +26,14 @@ import picocli.CommandLine.Spec;
             "The exit code is 1 if no process responds."
         })
 public final class StatusCommand implements Runnable {
-    /** Default management ports of the first process of each group. */
-    private static final List<Integer> DEFAULT_PORTS = List.of(9081, 9082, 9083, 9084, 9080, 9085, 9086, 9087);
 
     private static final int TIMEOUT_MILLIS = 10_000;
 
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(
-            names = "--port",
-            paramLabel = "PORT",
-            description = "Management port of any process (default: the first port from 9080 to 9087 that responds).")
-    private List<Integer> ports = DEFAULT_PORTS;
-
-    @Option(names = "--host", paramLabel = "HOST", description = "Address of the process (default: ${DEFAULT-VALUE}).")
-    private String host = "127.0.0.1";
+    @Mixin
+    private ManagementPort process = new ManagementPort();
 
     @Option(names = "--partitions", description = "List individual partitions.")
     private boolean partitions;
@@ -52,12 +43,7 @@ public final class StatusCommand implements Runnable {
 
     @Override
     public void run() {
-        JsonObject cluster = ports.stream()
-                .flatMap(port -> clusterAt(host, port).stream())
-                .findFirst()
-                .orElseThrow(() -> new StartFailure("no Bourse process is responding at " + host + ", port "
-                        + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                        + ". Start one, or set its management port with --port=PORT"));
+        JsonObject cluster = process.find().cluster();
         (json ? List.of(cluster.encodePrettily()) : StatusTables.of(cluster, partitions))
                 .forEach(Objects.requireNonNull(spec).commandLine().getOut()::println);
     }

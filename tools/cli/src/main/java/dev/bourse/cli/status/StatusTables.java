@@ -28,6 +28,7 @@ final class StatusTables {
                 + (cluster.getBoolean("suspended")
                         ? ", SUSPENDED: too few members are reachable, or the process was paused"
                         : ""));
+        lines.addAll(storage(cluster));
         lines.add("");
         lines.addAll(table(
                 List.of("NAME", "GROUPS", "VERSION", "UP", "PROCESS", "ADDRESS", "HOLDS"),
@@ -60,6 +61,21 @@ final class StatusTables {
                             "BYTES"),
                     partitions.stream().map(StatusTables::partition).toList()));
         }
+        return lines;
+    }
+
+    private static List<String> storage(JsonObject cluster) {
+        JsonObject storage = cluster.getJsonObject("storage", JsonObject.of());
+        List<String> lines = new ArrayList<>();
+        List<JsonObject> directories = objects(storage.getJsonArray("directories", JsonArray.of()));
+        if (directories.size() > 1) {
+            lines.add("storage: " + (cluster.getBoolean("safe") ? "fully replicated" : "NOT fully replicated") + " on "
+                    + directories.stream()
+                            .map(each -> each.getString("member") + " (" + each.getString("failureDomain") + ")")
+                            .sorted()
+                            .collect(Collectors.joining(", ")));
+        }
+        storage.getJsonArray("waiting", JsonArray.of()).forEach(reason -> lines.add("STOPPED: " + reason));
         return lines;
     }
 

@@ -14,6 +14,7 @@ import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
@@ -35,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 public final class ExchangeFeed implements Feed {
     /** Name in {@code data.feed}. */
     public static final String NAME = "exchange";
-
-    /** Hazelcast maps of the assets and instruments that the exchange has listed. */
-    static final List<String> LISTING = List.of("bourse.exchange.assets", "bourse.exchange.instruments");
 
     /** Time to wait for further partitions, so that the reader rewinds only once for all of them. */
     private static final long GATHER_MILLIS = 100;
@@ -140,8 +138,8 @@ public final class ExchangeFeed implements Feed {
     @Override
     public Future<Void> start(FeedContext feedContext) {
         context = feedContext;
-        Map<Integer, Integer> assets = feedContext.node().sharedMap(LISTING.getFirst());
-        Map<Integer, ExchangeListing> listed = feedContext.node().sharedMap(LISTING.getLast());
+        Map<Integer, Integer> assets = feedContext.node().maps().blocking(MapType.ASSETS);
+        Map<Integer, ExchangeListing> listed = feedContext.node().maps().blocking(MapType.LISTINGS);
         OutputCounters outputs = new OutputCounters(new RecordCounters(feedContext.rejections()));
         counters = outputs;
         ExchangeOutputReader reader = new ExchangeOutputReader(

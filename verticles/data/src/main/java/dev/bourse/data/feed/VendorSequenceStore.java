@@ -1,27 +1,29 @@
 package dev.bourse.data.feed;
 
-import com.hazelcast.map.IMap;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.MapType;
+import dev.bourse.platform.cluster.registry.SharedMaps;
+import dev.bourse.platform.replica.MapChange;
 import io.vertx.core.Future;
+import java.util.List;
 
 /**
- * The last durable sequence of each vendor, in the Hazelcast map {@code bourse.data.vendors} of all data processes. A
- * sequence is acknowledged only after it was stored here, so a vendor can continue at any process.
+ * The last durable sequence of each vendor, which all data processes share. A sequence is acknowledged only after it
+ * was stored here, so a vendor can continue at any process.
  */
 final class VendorSequenceStore {
     /** Key suffix of a vendor's latest event time. */
     private static final String TIME = "/time";
 
-    private final Node node;
     private final String feed;
-    private final IMap<String, Long> map;
+    private final SharedMaps maps;
 
     VendorSequenceStore(Node node, String feed) {
-        this.node = node;
+
         this.feed = feed;
-        this.map = node.hazelcast().getMap("bourse.data.vendors");
+        this.maps = node.maps();
     }
 
     /** The last durable sequence of a vendor, 0 if the vendor is unknown. */
@@ -37,32 +39,19 @@ final class VendorSequenceStore {
     }
 
     private Future<Long> get(String key, long absent) {
-        return Future.fromCompletionStage(map.getAsync(key), node.vertx().getOrCreateContext())
-                .map(value -> value == null ? absent : value);
+        return maps.read(MapType.VENDORS, key).map(stored -> stored.orElse(absent));
     }
 
     /** Stores a durable sequence and the latest event time, unless higher ones are stored already. */
     Future<Void> raise(String vendor, long sequence, long latestTime) {
-        return node.vertx()
-                .executeBlocking(
-                        () -> {
-                            raiseNow(key(vendor) + TIME, latestTime);
-                            return raiseNow(key(vendor), sequence);
-                        },
-                        false);
+        return maps.transact(() -> List.of(raised(key(vendor) + TIME, latestTime), raised(key(vendor), sequence)));
     }
 
-    private Void raiseNow(String key, long sequence) {
-        Long before = map.get(key);
-        while (before == null || before < sequence) {
-            boolean written =
-                    before == null ? map.putIfAbsent(key, sequence) == null : map.replace(key, before, sequence);
-            if (written) {
-                break;
-            }
-            before = map.get(key);
-        }
-        return null;
+    private MapChange raised(String key, long value) {
+        return maps.set(
+                MapType.VENDORS,
+                key,
+                Math.max(value, maps.get(MapType.VENDORS, key).orElse(value)));
     }
 
     private String key(String vendor) {

@@ -13,6 +13,8 @@ import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.registry.MapType;
+import dev.bourse.platform.cluster.registry.SharedMaps;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,7 +222,13 @@ final class ExchangeFeedTest {
 
     @Test
     void readingContinuesAfterDeletedOutputs() {
-        ExchangeFeed.LISTING.forEach(map -> test.node().hazelcast().getMap(map).clear());
+        SharedMaps maps = test.node().maps();
+        for (MapType<Integer, ?> map : List.of(MapType.ASSETS, MapType.LISTINGS)) {
+            maps.transact(() -> maps.entries(map).keySet().stream()
+                            .map(id -> maps.set(map, id, null))
+                            .toList())
+                    .await();
+        }
         long behind = SESSION.outputs().size() / 3;
         deleted.set(SESSION.outputs().size() * 2L / 3);
         start(ALL);

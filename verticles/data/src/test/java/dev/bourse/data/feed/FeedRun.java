@@ -51,8 +51,7 @@ final class FeedRun {
                 real.member(),
                 real.ownership(),
                 real.logs(),
-                real.news(),
-                real.chat(),
+                real.maps(),
                 real.instruments(),
                 real.telemetry(),
                 clock);

@@ -8,6 +8,7 @@ import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.SignalDocument;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.log.LostLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -41,6 +43,7 @@ public final class RetainedSignals {
     private final List<Log> logs;
     private final long maxBytes;
     private final long startedNanos;
+    private final LongSupplier losses;
     private long bytes;
     private long latestPublished;
     private volatile BooleanSupplier loaded = () -> false;
@@ -57,10 +60,11 @@ public final class RetainedSignals {
     private static final class Log {
         private final NavigableMap<Long, Stored> batches = new TreeMap<>();
         private long last;
+        private long lastDropped;
         private long lastPublished;
 
         long lastDropped() {
-            return last - batches.size();
+            return lastDropped;
         }
 
         Optional<Stored> after(long sequence) {
@@ -71,8 +75,10 @@ public final class RetainedSignals {
     /**
      * @param maxBytes the memory limit for all partitions together
      * @param startedNanos when this process started to read the logs, in nanoseconds since 1970
+     * @param losses how often an operator has accepted a loss of data
      */
-    public RetainedSignals(int partitions, long maxBytes, long startedNanos) {
+    public RetainedSignals(int partitions, long maxBytes, long startedNanos, LongSupplier losses) {
+        this.losses = losses;
         this.logs = Stream.generate(Log::new).limit(partitions).toList();
         this.maxBytes = maxBytes;
         this.startedNanos = startedNanos;
@@ -96,8 +102,10 @@ public final class RetainedSignals {
 
     private synchronized void add(Stored batch) {
         Log log = logs.get(batch.partition);
-        if (batch.sequence != log.last + 1) {
+        // An accepted loss has already expired the cursors that it affects.
+        if (batch.sequence != log.last + 1 && !LostLog.isAcceptedGap(log.last, batch.sequence)) {
             List.copyOf(log.batches.values()).forEach(this::drop);
+            log.lastDropped = batch.sequence - 1;
         }
         log.batches.put(batch.sequence, batch);
         log.last = batch.sequence;
@@ -110,7 +118,9 @@ public final class RetainedSignals {
     }
 
     private void drop(Stored batch) {
-        logs.get(batch.partition).batches.remove(batch.sequence);
+        Log log = logs.get(batch.partition);
+        log.batches.remove(batch.sequence);
+        log.lastDropped = batch.sequence;
         bytes -= batch.encoded.length + ENTRY_OVERHEAD_BYTES;
     }
 
@@ -180,7 +190,7 @@ public final class RetainedSignals {
     }
 
     private SignalCursor at(ToLongFunction<Log> position) {
-        return new SignalCursor(logs.stream().mapToLong(position).toArray(), latestPublished);
+        return new SignalCursor(logs.stream().mapToLong(position).toArray(), latestPublished, losses.getAsLong());
     }
 
     private List<Stored> unread(SignalCursor cursor, int signals) {
@@ -200,6 +210,9 @@ public final class RetainedSignals {
     }
 
     private void check(SignalCursor cursor) {
+        if (cursor.losses() < losses.getAsLong()) {
+            throw expired(cursor, "an operator has accepted a loss of data, so signals may be missing");
+        }
         for (int partition = 0; partition < logs.size(); partition++) {
             if (cursor.partitions() != logs.size() || isFromOtherLog(cursor, partition)) {
                 throw expired(cursor, "the signal log was deleted, restored or not persisted");

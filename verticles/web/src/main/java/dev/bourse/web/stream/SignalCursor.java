@@ -13,14 +13,16 @@ import java.util.regex.Pattern;
  */
 final class SignalCursor {
     private static final Pattern POSITION = Pattern.compile("([0-9]{1,18})(?:-([0-9]{1,9}))?");
-    private static final Pattern STAMP = Pattern.compile("[0-7][0-9a-f]{15}");
+    private static final Pattern STAMP = Pattern.compile("([0-7][0-9a-f]{15})(?:-([1-9][0-9]{0,8}))?");
 
     private final long[] batches;
     private final int[] unread;
+    private final long losses;
     private long stamp;
 
     /** The position after these batches, one for each partition. */
-    SignalCursor(long[] batches, long stamp) {
+    SignalCursor(long[] batches, long stamp, long losses) {
+        this.losses = losses;
         this.batches = batches;
         this.unread = new int[batches.length];
         this.stamp = stamp;
@@ -30,10 +32,14 @@ final class SignalCursor {
     static Optional<SignalCursor> parse(String text) {
         String[] parts = text.split("\\.", -1);
         int partitions = parts.length - 1;
-        if (partitions == 0 || !STAMP.matcher(parts[partitions]).matches()) {
+        Matcher end = STAMP.matcher(parts[partitions]);
+        if (partitions == 0 || !end.matches()) {
             return Optional.empty();
         }
-        SignalCursor cursor = new SignalCursor(new long[partitions], HexFormat.fromHexDigitsToLong(parts[partitions]));
+        SignalCursor cursor = new SignalCursor(
+                new long[partitions],
+                HexFormat.fromHexDigitsToLong(end.group(1)),
+                end.group(2) == null ? 0 : Long.parseLong(end.group(2)));
         for (int partition = 0; partition < partitions; partition++) {
             Matcher position = POSITION.matcher(parts[partition]);
             if (!position.matches()) {
@@ -43,6 +49,11 @@ final class SignalCursor {
             cursor.unread[partition] = position.group(2) == null ? 0 : Integer.parseInt(position.group(2));
         }
         return Optional.of(cursor);
+    }
+
+    /** The number of losses that an operator had accepted when this reader started. */
+    long losses() {
+        return losses;
     }
 
     int partitions() {
@@ -92,6 +103,8 @@ final class SignalCursor {
             }
             text.append('.');
         }
-        return text.append(HexFormat.of().toHexDigits(stamp)).toString();
+        return text.append(HexFormat.of().toHexDigits(stamp))
+                .append(losses == 0 ? "" : "-" + losses)
+                .toString();
     }
 }

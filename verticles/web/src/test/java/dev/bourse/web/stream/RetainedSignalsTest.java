@@ -7,9 +7,11 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.log.LostLog;
 import dev.bourse.web.StateBatches;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -76,6 +78,24 @@ class RetainedSignalsTest {
     }
 
     @Test
+    void anAcceptedLossExpiresEarlierCursorsButNotLaterOnes() {
+        AtomicLong losses = new AtomicLong();
+        RetainedSignals retained = new RetainedSignals(2, BYTES, 0, losses::get);
+        retained.loadedWhen(() -> true);
+        retained.add(batch(0, 1, 10));
+        String before = retained.open("latest").toString();
+
+        losses.set(1);
+        String after = retained.open("latest").toString();
+        retained.add(batch(0, LostLog.afterAcceptedLoss(1) + 1, 20));
+
+        assertThatThrownBy(() -> retained.open(before)).hasMessageContaining("accepted a loss");
+        assertThat(retained.page(after, any -> true, 9).signals())
+                .map(Api.Signal::sequence)
+                .containsExactly(20L, 21L, 22L);
+    }
+
+    @Test
     void aTruncatedCursorIsRejected() {
         String cursor = after(batch(0, 1, 10));
 
@@ -85,7 +105,7 @@ class RetainedSignalsTest {
     }
 
     static RetainedSignals loaded(long bytes, long startedNanos) {
-        RetainedSignals retained = new RetainedSignals(2, bytes, startedNanos);
+        RetainedSignals retained = new RetainedSignals(2, bytes, startedNanos, () -> 0);
         retained.loadedWhen(() -> true);
         return retained;
     }

@@ -20,10 +20,19 @@ public final class ClusterNames {
     public static final String VERSION = "bourse.version";
     /** Member attribute: the highest version of the formats that the member agrees to. */
     public static final String DATA_VERSION = "bourse.data-version";
+    /** Member attribute: the version of the requests between members, which must be equal in a pipeline. */
+    public static final String PROTOCOL = "bourse.protocol";
+
     /** Member attribute: the process id. */
     public static final String PROCESS = "bourse.process";
     /** Member attribute: the start time of the process, in milliseconds since 1970. */
     public static final String STARTED = "bourse.started";
+
+    /** Member attribute: the id of its {@code log.folder}. Lite members have none. */
+    public static final String DISK = "bourse.disk";
+
+    /** Member attribute: {@code cluster.failure-domain}, if it is set. */
+    public static final String FAILURE_DOMAIN = "bourse.failure-domain";
 
     /** The map of the partitions' leases. */
     public static final String LEASES = "bourse.leases";

@@ -106,6 +106,16 @@ public final class Quorum {
         return pauseDetector.isActive(now()) && quorumCheck.isMet(visible(), now());
     }
 
+    /** Whether the visible members are a quorum without a waiver or a tie-break. */
+    public boolean hasMajority() {
+        return quorumCheck.isMajority(visible().size());
+    }
+
+    /** Applies an operator's confirmation that the other members are gone. It expires unless it is renewed. */
+    public void waive() {
+        quorumCheck.waive(now());
+    }
+
     /** Completes when there is a quorum. */
     public Future<Void> met() {
         Promise<Void> promise = Promise.promise();

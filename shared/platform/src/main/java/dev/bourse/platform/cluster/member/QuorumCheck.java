@@ -31,6 +31,7 @@ public final class QuorumCheck {
      */
     private int away;
 
+    private long waivedUntilMillis = Long.MIN_VALUE;
     private boolean surplus;
     private long surplusSinceMillis;
 
@@ -89,6 +90,20 @@ public final class QuorumCheck {
      * @param nowMillis a monotonic clock
      */
     public synchronized boolean isMet(List<String> visible, long nowMillis) {
+        return isMetByMembers(visible, nowMillis) || (nowMillis < waivedUntilMillis && !visible.isEmpty());
+    }
+
+    /** Lets any number of members work for the next {@link #SETTLED_MILLIS}. */
+    synchronized void waive(long nowMillis) {
+        waivedUntilMillis = nowMillis + SETTLED_MILLIS;
+    }
+
+    /** Whether this many members are a quorum without a waiver or a tie-break. */
+    boolean isMajority(int members) {
+        return members >= minimum && 2 * members > size;
+    }
+
+    private boolean isMetByMembers(List<String> visible, long nowMillis) {
         if (size == 0) {
             return visible.size() >= minimum;
         }

@@ -5,6 +5,7 @@ import dev.bourse.platform.cluster.member.ClusterRetry;
 import dev.bourse.platform.cluster.member.Members;
 import dev.bourse.platform.cluster.member.Quorum;
 import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.replica.StoreUnavailableException;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Acquires and releases this process's partitions of one group. After each change, it compares the held partitions with
@@ -210,7 +212,10 @@ public final class GroupOwnership {
                 .compose(lease -> lease.owner().equals(node) ? start(partition, lease.epoch()) : rejected(lease))
                 .onSuccess(taken ->
                         dead.filter(owner -> taken).ifPresent(owner -> failovers.add(group, owner, clock.millis())))
-                .onFailure(failure -> LOG.warn("{}: cannot acquire partition {}, retrying", group, partition, failure))
+                // The store logs what it is waiting for, once for all partitions.
+                .onFailure(
+                        failure -> LOG.atLevel(failure instanceof StoreUnavailableException ? Level.DEBUG : Level.WARN)
+                                .log("{}: cannot acquire partition {}, retrying", group, partition, failure))
                 .onComplete(done -> finished(partition, done.succeeded() && done.result()));
     }
 

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,9 @@ public final class HazelcastOwnership implements Ownership {
     private static final long CHECK_MILLIS = 1_000;
     /** Every fifth check also reads the leases and the participants from the cluster. */
     private static final long VERIFY_CHECKS = 5;
+
+    /** The participant entry of a process that gets partitions only if no other can take them. */
+    private static final String LAST_RESORT = "unwritable";
 
     private final Vertx vertx;
     private final HazelcastInstance hazelcast;
@@ -56,6 +60,7 @@ public final class HazelcastOwnership implements Ownership {
     private final ClusterView view;
     private final Map<String, GroupOwnership> groups = new ConcurrentHashMap<>();
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
+    private BooleanSupplier writable = () -> true;
     private long checks;
     private long timer;
 
@@ -92,8 +97,13 @@ public final class HazelcastOwnership implements Ownership {
                 failovers);
     }
 
-    /** Starts to follow the cluster. Completes when leases and participants are loaded. */
-    public Future<Void> start() {
+    /**
+     * Starts to follow the cluster. Completes when leases and participants are loaded.
+     *
+     * @param canWrite while it is false, this process hands over its partitions
+     */
+    public Future<Void> start(BooleanSupplier canWrite) {
+        writable = canWrite;
         hazelcast.getCluster().addMembershipListener(new MembershipAdapter() {
             @Override
             public void memberAdded(MembershipEvent event) {
@@ -145,7 +155,9 @@ public final class HazelcastOwnership implements Ownership {
         }
         registered.add(group);
         return ClusterRetry.call(
-                        vertx, vertx.getOrCreateContext(), () -> participantMap.setAsync(participant(group), ""))
+                        vertx,
+                        vertx.getOrCreateContext(),
+                        () -> participantMap.setAsync(participant(group), standing()))
                 // Without a quorum at the start, participate() registers this process later.
                 .recover(failure -> failure instanceof SplitBrainProtectionException
                         ? Future.succeededFuture()
@@ -215,11 +227,19 @@ public final class HazelcastOwnership implements Ownership {
     private Collection<String> participantsOf(String group) {
         Set<String> live = members.live();
         String prefix = group + '/';
-        return participants.entries().keySet().stream()
+        List<String> all = participants.entries().keySet().stream()
                 .filter(key -> key.startsWith(prefix))
                 .map(key -> key.substring(prefix.length()))
                 .filter(live::contains)
                 .toList();
+        List<String> healthy = all.stream()
+                .filter(id -> !LAST_RESORT.equals(participants.entries().get(prefix + id)))
+                .toList();
+        return healthy.isEmpty() ? all : healthy;
+    }
+
+    private String standing() {
+        return writable.getAsBoolean() ? "" : LAST_RESORT;
     }
 
     private void checkAll() {
@@ -262,14 +282,16 @@ public final class HazelcastOwnership implements Ownership {
                                 LOG.warn("cannot remove {} from the participants: {}", key, failure.toString())));
     }
 
-    /** Registers this process again if others removed it while it was paused. */
+    /** Registers this process again if others removed it while it was paused, or if its disk failed or recovered. */
     private void participate() {
         if (!quorum.isMet()) {
             return;
         }
         for (String group : registered) {
-            if (!participants.entries().containsKey(participant(group))) {
-                ClusterRetry.once(vertx.getOrCreateContext(), () -> participantMap.setAsync(participant(group), ""))
+            if (!standing().equals(participants.entries().get(participant(group)))) {
+                ClusterRetry.once(
+                                vertx.getOrCreateContext(),
+                                () -> participantMap.setAsync(participant(group), standing()))
                         .onFailure(failure ->
                                 LOG.warn("{}: cannot register this process, retrying: {}", group, failure.toString()));
             }

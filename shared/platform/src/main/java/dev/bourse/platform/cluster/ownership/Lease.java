@@ -44,11 +44,6 @@ public record Lease(long epoch, String owner) implements Serializable {
                 : Optional.empty();
     }
 
-    /** A lease that nobody holds, and whose next owner gets a higher epoch than this one. */
-    public static Lease released(long epoch) {
-        return new Lease(epoch, NO_OWNER);
-    }
-
     boolean isHeldBy(String node, long ofEpoch) {
         return owner.equals(node) && epoch == ofEpoch;
     }

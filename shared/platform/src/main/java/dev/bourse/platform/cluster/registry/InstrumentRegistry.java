@@ -17,6 +17,11 @@ public interface InstrumentRegistry {
     /** The instruments that this process knows. */
     Universe universe();
 
+    /** Completes on the caller's context when the universe includes all changes so far, however long that takes. */
+    default Future<Void> refresh() {
+        return Future.succeededFuture();
+    }
+
     /** The instruments' names, sectors and currencies. A fixed registry has none. */
     default CompanyDirectory companies() {
         return new CompanyDirectory(SharedTexts.NONE);

@@ -17,7 +17,8 @@ import java.util.Optional;
 /** The instruments of a process without a cluster. Safe for all threads. */
 public final class MemoryInstruments implements InstrumentRegistry {
     private final Vertx vertx;
-    private final CompanyDirectory companies = new CompanyDirectory(new MemoryTexts());
+    private final CompanyDirectory companies =
+            new CompanyDirectory(SharedMaps.inMemory().texts(MapType.COMPANIES));
     private final List<InstrumentListener> listeners = new ArrayList<>();
     private volatile Universe universe;
     private int nextId;

@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Texts by key that all processes share. Each has a backup, and is stored like the logs. Safe for all threads. */
+/** Texts by key that all processes share. See {@link SharedMaps}. Safe for all threads. */
 public interface SharedTexts {
     /** Stores nothing, for benchmarks and tests. */
     SharedTexts NONE = new SharedTexts() {
@@ -40,12 +40,12 @@ public interface SharedTexts {
     /** Reports all texts, and then each change. Completes when the present ones are reported. */
     Future<Void> follow(Listener listener);
 
-    /** Reads the text of a key from its owner. It can be newer than the reported one. */
+    /** Reads the text of a key from the coordinator. It can be newer than the reported one. */
     Future<Optional<String>> get(String key);
 
     /**
-     * Stores a text if the key has none or the expected one. Returns the text of the key when its backup has it. A
-     * failed call may be repeated.
+     * Stores a text if the key has none or the expected one. Returns the text of the key once it is durable. A failed
+     * call may be repeated.
      */
     Future<String> replace(String key, @Nullable String expected, String text);
 

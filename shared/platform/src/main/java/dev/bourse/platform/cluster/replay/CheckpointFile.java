@@ -27,17 +27,6 @@ public final class CheckpointFile {
         return new Checkpoints(0, found);
     }
 
-    /** Replaces the file in one step. */
-    static void write(Path path, Checkpoints checkpoints, boolean durable) throws IOException {
-        RecordFile.create(
-                        path,
-                        checkpoints.newestFirst().stream()
-                                .map(CheckpointFile::recordOf)
-                                .toList(),
-                        durable)
-                .close();
-    }
-
     /** Durably does what {@link Checkpoints#add} does, without loading the earlier checkpoints. */
     static void add(Path path, Checkpoint added, long safe) throws IOException {
         long limit = Math.min(safe, added.sequence() - 1);
@@ -48,8 +37,7 @@ public final class CheckpointFile {
                                 earlier.stream()
                                         .filter(record -> record.getLong(0) <= limit)
                                         .limit(1))
-                        .toList(),
-                /* durable= */ true);
+                        .toList());
     }
 
     private static byte[] recordOf(Checkpoint checkpoint) {

@@ -20,11 +20,11 @@ import java.util.concurrent.Callable;
 final class DiskCheckpointStore implements CheckpointStore {
     private final WorkerExecutor disk;
     private final Path folder;
-    private final List<DiskReplayLog> logs;
+
     private final Map<Integer, Long> epochs = new HashMap<>();
 
-    DiskCheckpointStore(WorkerExecutor disk, Path folder, List<DiskReplayLog> logs) {
-        this.logs = logs;
+    DiskCheckpointStore(WorkerExecutor disk, Path folder) {
+
         this.disk = disk;
         this.folder = folder;
     }
@@ -46,9 +46,7 @@ final class DiskCheckpointStore implements CheckpointStore {
     public Future<Checkpoints> store(int partition, long epoch, Checkpoint checkpoint, long safe) {
         return locked(() -> {
             fence(partition, epoch);
-            for (DiskReplayLog log : logs) {
-                log.force(partition);
-            }
+
             CheckpointFile.add(file(partition), checkpoint, safe);
             return new Checkpoints(epoch, List.of());
         });

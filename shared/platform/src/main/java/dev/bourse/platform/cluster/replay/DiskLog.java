@@ -36,13 +36,8 @@ public final class DiskLog implements Closeable {
         file = RecordFile.open(path, this::restore);
         log.forgetEpochs();
         log.keepTrimmed(spareBytes);
-        written = log.head().last();
-    }
-
-    /** Writes a log to a file, replacing its content. */
-    DiskLog(Path path, PartitionLog whole) throws IOException {
-        log = whole;
-        file = RecordFile.create(path, records(), /* durable= */ false);
+        // A killed process may have left entries that are not on the disk yet.
+        file.force();
         written = log.head().last();
     }
 
@@ -115,12 +110,20 @@ public final class DiskLog implements Closeable {
                     .put(bytes)
                     .array());
         }
+        file.force();
         rewriteIfLarge();
         return result;
     }
 
+    /** After a failed write, the log in memory has entries that readers must not see yet. */
     synchronized LogSlice read(long after, long maxBytes) {
-        return log.read(after, maxBytes);
+        LogSlice slice = log.read(after, maxBytes);
+        return new LogSlice(
+                slice.first(),
+                written,
+                slice.entries().stream()
+                        .filter(entry -> entry.sequence() <= written)
+                        .toList());
     }
 
     synchronized LogHead trim(long sequence) throws IOException {

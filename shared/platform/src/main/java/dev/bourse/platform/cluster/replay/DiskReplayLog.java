@@ -1,7 +1,7 @@
 package dev.bourse.platform.cluster.replay;
 
-import dev.bourse.platform.cluster.registry.DiskMap;
 import dev.bourse.platform.file.AtomicFiles;
+import dev.bourse.platform.file.FileFailures;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.log.AppendResult;
 import dev.bourse.platform.log.LogEntry;
@@ -27,19 +27,19 @@ final class DiskReplayLog implements ReplayLog {
 
     private final WorkerExecutor disk;
     private final Path folder;
-    private final List<DiskMap> maps;
+
     private final long maxBytes;
     private final Overflow overflow;
     private final Clock clock;
     private final Map<Integer, DiskLog> logs = new ConcurrentHashMap<>();
+    private volatile Optional<String> failure = Optional.empty();
 
     private interface Action<T> {
         T run(DiskLog log) throws IOException;
     }
 
-    /** @param maps reach the disk before each entry, so that no power cut leaves ticks of unknown instruments */
-    DiskReplayLog(WorkerExecutor disk, Path folder, List<DiskMap> maps, long maxBytes, Overflow overflow, Clock clock) {
-        this.maps = maps;
+    DiskReplayLog(WorkerExecutor disk, Path folder, long maxBytes, Overflow overflow, Clock clock) {
+
         this.clock = clock;
         this.disk = disk;
         this.folder = folder;
@@ -68,12 +68,11 @@ final class DiskReplayLog implements ReplayLog {
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
         return call(partition, log -> {
-            for (DiskMap map : maps) {
-                map.force();
-            }
-            log.elapse(epoch, clock.monotonicMillis());
-            return log.append(epoch, entries, mark, maxBytes, overflow);
-        });
+                    log.elapse(epoch, clock.monotonicMillis());
+                    return log.append(epoch, entries, mark, maxBytes, overflow);
+                })
+                .andThen(done -> failure = Optional.ofNullable(done.cause())
+                        .map(cause -> "cannot write to " + folder + ": " + FileFailures.message(cause)));
     }
 
     @Override
@@ -96,11 +95,9 @@ final class DiskReplayLog implements ReplayLog {
         return call(partition, DiskLog::head);
     }
 
-    /** Waits until the entries of a partition are on the disk. Appends go on meanwhile. */
-    void force(int partition) throws IOException {
-        if (logs.containsKey(partition)) {
-            AtomicFiles.force(file(partition));
-        }
+    /** Why the last append failed. */
+    Optional<String> failure() {
+        return failure;
     }
 
     private Path file(int partition) throws IOException {
@@ -120,6 +117,7 @@ final class DiskReplayLog implements ReplayLog {
             DiskLog log = logs.get(partition);
             if (log == null) {
                 log = new DiskLog(file(partition), SPARE_BYTES);
+                AtomicFiles.force(folder);
                 logs.put(partition, log);
             }
             return log;

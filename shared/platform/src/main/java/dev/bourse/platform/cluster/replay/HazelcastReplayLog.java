@@ -58,22 +58,17 @@ public final class HazelcastReplayLog implements ReplayLog {
 
     @Override
     public Future<LogHead> open(int partition, long epoch) {
-        return submit(partition, new LogProcessors.Open(epoch))
-                .compose(head -> head.epoch() > epoch
-                        ? Future.failedFuture(new Fenced(partition, epoch, head.epoch()))
-                        : Future.succeededFuture(head));
+        return install(partition, epoch, new byte[0], true);
     }
 
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
-        return submit(
-                partition,
-                new LogProcessors.Append(epoch, entries, mark, maxBytes, overflow).at(clock.monotonicMillis()));
+        return appendAfter(0, partition, epoch, entries, mark);
     }
 
     @Override
     public Future<LogSlice> read(int partition, long after) {
-        return submit(partition, new LogProcessors.Read(after, SLICE_BYTES));
+        return readAtEpoch(0, partition, after).map(Optional::orElseThrow);
     }
 
     @Override
@@ -91,12 +86,40 @@ public final class HazelcastReplayLog implements ReplayLog {
         return submit(partition, new LogProcessors.Head());
     }
 
-    /** A copy of a partition's log. */
-    Future<PartitionLog> whole(int partition) {
-        return submit(partition, new LogProcessors.Whole()).map(PartitionLog::of);
+    /**
+     * As {@link #open}, but also replaces an outdated log with the owner's copy, if that has any bytes.
+     *
+     * @param isNew whether the log has never been in the map
+     */
+    public Future<LogHead> install(int partition, long epoch, byte[] copy, boolean isNew) {
+        return submit(partition, new LogProcessors.Open(epoch, copy, !isNew && overflow == Overflow.DROP_READ))
+                .compose(head -> head.epoch() > epoch
+                        ? Future.failedFuture(new Fenced(partition, epoch, head.epoch()))
+                        : Future.succeededFuture(head));
     }
 
-    private <R> Future<R> submit(int partition, EntryProcessor<Integer, PartitionLog, R> processor) {
+    /**
+     * As {@link #append}, but the outcome is {@code OUT_OF_ORDER} if the map has lost the owner's entry {@code last}.
+     */
+    public Future<AppendResult> appendAfter(
+            long last, int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
+        return submit(
+                partition,
+                new LogProcessors.Append(epoch, entries, mark, maxBytes, overflow)
+                        .after(last)
+                        .at(clock.monotonicMillis()));
+    }
+
+    /** As {@link #read}, but empty if the map's log is missing or has a lower epoch. */
+    public Future<Optional<LogSlice>> readAtEpoch(long epoch, int partition, long after) {
+        return submit(partition, new LogProcessors.Read(epoch, after, SLICE_BYTES))
+                .map(Optional::ofNullable);
+    }
+
+    /** Frees the memory of a log. */
+public Future<Void> delete(int partition) { return calls.call(() -> map.removeAsync(partition)).mapEmpty(); }
+
+private <R> Future<R> submit(int partition, EntryProcessor<Integer, PartitionLog, R> processor) {
         return calls.call(() -> map.submitToKey(partition, processor));
     }
 }

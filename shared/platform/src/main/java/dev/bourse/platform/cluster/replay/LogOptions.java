@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param keeps whether ticks and checkpoints are stored in the cluster. False without a cluster
  * @param folder {@code log.folder}: where a process stores ticks, signals, checkpoints and instruments. Empty if it
  *     begins again at each start
- * @param folders {@code log.folders}: number of members whose folders a new cluster reads before it works. 0 if all
- *     members must share one folder
+ * @param folders {@code log.folders}: number of directories that a cluster needs for its first start. 0 if all members
+ *     must share one folder
  * @param ticksBytes maximum size of a partition's ticks. With a full log, feeds wait, drop ticks or merge them
  * @param signalsBytes size of a partition's newest signals, while no reader is behind
  */

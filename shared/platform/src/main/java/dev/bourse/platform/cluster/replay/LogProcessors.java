@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Entry processors that call {@link PartitionLog} on the member that has the log, and on its backup. */
 public final class LogProcessors {
@@ -28,20 +29,20 @@ public final class LogProcessors {
 
     static IdentifiedDataSerializable create(int id) {
         return switch (id) {
-            case Open.ID -> new Open(0);
+            case Open.ID -> new Open(0, new byte[0], false);
             case Append.ID -> new Append();
             case Trim.ID -> new Trim(0);
-            case Read.ID -> new Read(0, 0);
+            case Read.ID -> new Read(0, 0, 0);
             case Head.ID -> new Head();
-            case Whole.ID -> new Whole();
+
             case Hold.ID -> new Hold("", 0);
-            case SaveCheckpoint.ID -> new SaveCheckpoint(0);
+
             default -> throw new IllegalArgumentException("processor " + id + " is not known");
         };
     }
 
     /** A processor that writes its version first. */
-    abstract static class Processor<V, R> implements EntryProcessor<Integer, V, R>, IdentifiedDataSerializable {
+    abstract static class Processor<R> implements EntryProcessor<Integer, PartitionLog, R>, IdentifiedDataSerializable {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -64,7 +65,7 @@ public final class LogProcessors {
     }
 
     /** A processor that changes a log. */
-    abstract static class Change<R> extends Processor<PartitionLog, R> {
+    abstract static class Change<R> extends Processor<R> {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -85,12 +86,20 @@ public final class LogProcessors {
         private static final long serialVersionUID = 1L;
         private long epoch;
 
-        public Open(long epoch) {
+        private byte[] copy;
+        private boolean hadReaders;
+
+        Open(long epoch, byte[] copy, boolean hadReaders) {
+            this.copy = copy;
+            this.hadReaders = hadReaders;
             this.epoch = epoch;
         }
 
         @Override
         LogHead change(PartitionLog log) {
+            if (copy.length > 0) {
+                log.install(epoch, PartitionLog.of(copy), hadReaders);
+            }
             log.open(epoch);
             return log.head();
         }
@@ -98,6 +107,8 @@ public final class LogProcessors {
         @Override
         void transfer(LogSnapshot snapshot) {
             epoch = snapshot.number("epoch", epoch);
+            copy = snapshot.value("copy", copy);
+            hadReaders = snapshot.flag("had readers", hadReaders);
         }
 
         @Override
@@ -116,6 +127,7 @@ public final class LogProcessors {
         private long maxBytes;
         private Overflow overflow;
         private long nowMillis;
+        private long after;
 
         Append() {
             this(0, new ArrayList<>(), Optional.empty(), 0, Overflow.DROP_OLDEST);
@@ -134,6 +146,12 @@ public final class LogProcessors {
             return entries;
         }
 
+        /** Requires that this writer has opened the log, and that the log has reached a sequence above 0. */
+        Append after(long sequence) {
+            after = sequence;
+            return this;
+        }
+
         /** Adds the writer's monotonic time, see {@link PartitionLog#elapse}. */
         Append at(long millis) {
             nowMillis = millis;
@@ -142,6 +160,9 @@ public final class LogProcessors {
 
         @Override
         AppendResult change(PartitionLog log) {
+            if (after > 0 && log.isBehind(epoch, after)) {
+                return new AppendResult(AppendResult.Outcome.OUT_OF_ORDER, 0, 0);
+            }
             log.elapse(epoch, nowMillis);
             AppendResult result = log.append(epoch, entries, maxBytes, overflow);
             mark.ifPresent(newer -> log.mark(epoch, newer));
@@ -151,6 +172,7 @@ public final class LogProcessors {
         @Override
         void transfer(LogSnapshot snapshot) {
             epoch = snapshot.number("epoch", epoch);
+            after = snapshot.number("after", after);
             snapshot.values("entries", entries, LogEntry.class, entries::add);
             mark = snapshot.optional("mark", LogMark.class, mark);
             maxBytes = snapshot.number("max bytes", maxBytes);
@@ -224,26 +246,30 @@ public final class LogProcessors {
         }
     }
 
-    /** Reads entries from a sequence on. */
-    public static final class Read extends Processor<PartitionLog, LogSlice> implements ReadOnly {
+    /** Reads entries from a sequence on. The result is null if the log has too low an epoch. */
+    public static final class Read extends Processor<LogSlice> implements ReadOnly {
         static final int ID = 4;
         private static final long serialVersionUID = 1L;
         private long after;
         private long maxBytes;
 
-        public Read(long after, long maxBytes) {
+        private long minEpoch;
+
+        Read(long minEpoch, long after, long maxBytes) {
+            this.minEpoch = minEpoch;
             this.after = after;
             this.maxBytes = maxBytes;
         }
 
         @Override
-        public LogSlice process(Map.Entry<Integer, PartitionLog> entry) {
-            PartitionLog log = entry.getValue();
-            return log == null ? new LogSlice(1, 0, List.of()) : log.read(after, maxBytes);
+        public @Nullable LogSlice process(Map.Entry<Integer, PartitionLog> entry) {
+            PartitionLog log = Objects.requireNonNullElseGet(entry.getValue(), PartitionLog::new);
+            return log.isBehind(minEpoch, 0) ? null : log.read(after, maxBytes);
         }
 
         @Override
         void transfer(LogSnapshot snapshot) {
+            minEpoch = snapshot.number("min epoch", minEpoch);
             after = snapshot.number("after", after);
             maxBytes = snapshot.number("max bytes", maxBytes);
         }
@@ -255,7 +281,7 @@ public final class LogProcessors {
     }
 
     /** Reads the head of the log. */
-    public static final class Head extends Processor<PartitionLog, LogHead> implements ReadOnly {
+    public static final class Head extends Processor<LogHead> implements ReadOnly {
         static final int ID = 5;
         private static final long serialVersionUID = 1L;
 
@@ -263,22 +289,6 @@ public final class LogProcessors {
         public LogHead process(Map.Entry<Integer, PartitionLog> entry) {
             PartitionLog log = entry.getValue();
             return log == null ? new PartitionLog().head() : log.head();
-        }
-
-        @Override
-        public int getClassId() {
-            return ID;
-        }
-    }
-
-    static final class Whole extends Processor<PartitionLog, byte[]> implements ReadOnly {
-        static final int ID = 7;
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public byte[] process(Map.Entry<Integer, PartitionLog> entry) {
-            return Objects.requireNonNullElseGet(entry.getValue(), PartitionLog::new)
-                    .toBytes();
         }
 
         @Override

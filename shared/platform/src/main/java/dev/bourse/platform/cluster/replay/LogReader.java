@@ -34,6 +34,11 @@ public final class LogReader<B extends Batch> implements BatchSource<B> {
         return log.hold(partition, name, after).onSuccess(held -> hasSlot = true);
     }
 
+    @Override
+    public boolean canLag() {
+        return log.isReplicated();
+    }
+
     private Slice<B> decode(LogSlice slice) {
         return new Slice<>(
                 slice.first(),

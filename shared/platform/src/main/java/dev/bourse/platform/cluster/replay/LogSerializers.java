@@ -7,7 +7,6 @@ import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.nio.serialization.StreamSerializer;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.log.AppendResult;
-import dev.bourse.platform.log.Checkpoints;
 import dev.bourse.platform.log.LogHead;
 import dev.bourse.platform.log.LogSlice;
 import dev.bourse.platform.log.PartitionLog;
@@ -15,7 +14,7 @@ import java.io.IOException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Serializers for logs, checkpoints and results of log operations. Each form starts with its version. */
+/** Serializers for logs and results of log operations. Each form starts with its version. */
 public final class LogSerializers {
     private static final int FIRST_TYPE = 0x426f00;
 
@@ -28,7 +27,6 @@ public final class LogSerializers {
         addRecord(config, 2, LogHead.class);
         addRecord(config, 3, LogSlice.class);
         addRecord(config, 4, AppendResult.class);
-        addRecord(config, 5, Checkpoints.class);
     }
 
     /** A log with readers is preceded by an empty array as a marker, since no saved log is empty. */

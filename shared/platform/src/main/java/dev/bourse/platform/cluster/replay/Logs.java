@@ -2,14 +2,13 @@ package dev.bourse.platform.cluster.replay;
 
 import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.platform.cluster.member.IdempotentCalls;
-import dev.bourse.platform.cluster.registry.DiskMap;
 import dev.bourse.platform.log.Overflow;
+import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -20,7 +19,8 @@ public final class Logs {
     private static final String TICKS = "ticks";
     private static final String SIGNALS = "signals";
 
-    private static final int DISK_THREADS = 2;
+    /** Concurrent fsyncs share one journal commit of the file system. */
+    public static final int DISK_THREADS = 8;
 
     private final ReplayLog ticks;
     private final ReplayLog signals;
@@ -33,52 +33,53 @@ public final class Logs {
     }
 
     /**
-     * The logs of this member, kept where the options say.
+     * The logs of a cluster member.
      *
-     * @param mapsCopied whether the folder of a cluster's member has all instruments. Appends fail while it has not
+     * @param durable makes the Hazelcast log of a stage durable
      */
-    public static Logs of(
-            Vertx vertx, HazelcastInstance hazelcast, LogOptions options, Clock clock, BooleanSupplier mapsCopied) {
-        if (options.folder().isPresent() && !options.keeps()) {
-            return onDisk(vertx, options, DiskMap.ofInstruments(hazelcast.getConfig()), clock);
-        }
+    public static Logs clustered(
+            Vertx vertx,
+            HazelcastInstance hazelcast,
+            LogOptions options,
+            Clock clock,
+            BiFunction<String, HazelcastReplayLog, ReplayLog> durable,
+            Function<String, CheckpointStore> checkpoints) {
         IdempotentCalls calls = IdempotentCalls.of(vertx, hazelcast);
-        HazelcastReplayLog signals = new HazelcastReplayLog(
-                calls, hazelcast, SIGNALS, Overflow.RESERVE * options.signalsBytes(), Overflow.DROP_READ, clock);
-        if (!options.keeps()) {
-            return new Logs(new NoReplayLog(), signals, group -> new NoCheckpointStore());
-        }
-        HazelcastReplayLog ticks =
-                new HazelcastReplayLog(calls, hazelcast, TICKS, options.ticksBytes(), Overflow.REFUSE, clock);
-        Function<String, CheckpointStore> checkpoints =
-                group -> new HazelcastCheckpointStore(vertx, calls, hazelcast, group);
-        if (options.folder().isEmpty()) {
-            return new Logs(ticks, signals, checkpoints);
-        }
-        WorkerExecutor disk = vertx.createSharedWorkerExecutor("log", DISK_THREADS);
-        Function<String, DiskCopies> copies =
-                map -> new DiskCopies(options.folder().get().resolve(map));
         return new Logs(
-                new CopiedReplayLog(ticks, disk, copies.apply(HazelcastReplayLog.MAPS + TICKS), mapsCopied),
-                new CopiedReplayLog(signals, disk, copies.apply(HazelcastReplayLog.MAPS + SIGNALS), mapsCopied),
-                group -> new CopiedCheckpointStore(
-                        checkpoints.apply(group), disk, copies.apply(HazelcastCheckpointStore.MAPS + group)));
+                durable.apply(
+                        TICKS,
+                        new HazelcastReplayLog(calls, hazelcast, TICKS, options.ticksBytes(), Overflow.REFUSE, clock)),
+                durable.apply(SIGNALS, signalsInMemory(calls, hazelcast, options, clock)),
+                checkpoints);
     }
 
-    private static Logs onDisk(Vertx vertx, LogOptions options, List<DiskMap> maps, Clock clock) {
+    /** The logs of a standalone process without a {@code log.folder}, which keeps only its signals. */
+    public static Logs inMemory(Vertx vertx, HazelcastInstance hazelcast, LogOptions options, Clock clock) {
+        return new Logs(
+                new NoReplayLog(),
+                signalsInMemory(IdempotentCalls.of(vertx, hazelcast), hazelcast, options, clock),
+                group -> new NoCheckpointStore());
+    }
+
+    /** The logs of a standalone process in its {@code log.folder}. */
+    public static Logs onDisk(Vertx vertx, LogOptions options, Telemetry telemetry, Clock clock) {
         Path folder = options.folder().orElseThrow();
         WorkerExecutor disk = vertx.createSharedWorkerExecutor("log", DISK_THREADS);
-        // Checkpoints wait for the disk, and ticks must not wait behind them.
+        // Ticks must not wait behind large checkpoints.
         WorkerExecutor forcing = vertx.createSharedWorkerExecutor("checkpoints", 1);
         long signalsBytes = Overflow.RESERVE * options.signalsBytes();
         DiskReplayLog ticks =
-                new DiskReplayLog(disk, folder.resolve(TICKS), maps, options.ticksBytes(), Overflow.REFUSE, clock);
+                new DiskReplayLog(disk, folder.resolve(TICKS), options.ticksBytes(), Overflow.REFUSE, clock);
         DiskReplayLog signals =
-                new DiskReplayLog(disk, folder.resolve(SIGNALS), maps, signalsBytes, Overflow.DROP_READ, clock);
-        return new Logs(
-                ticks,
-                signals,
-                group -> new DiskCheckpointStore(forcing, folder.resolve(group), List.of(ticks, signals)));
+                new DiskReplayLog(disk, folder.resolve(SIGNALS), signalsBytes, Overflow.DROP_READ, clock);
+        DiskHealth.register(telemetry, folder, () -> ticks.failure().or(signals::failure));
+        return new Logs(ticks, signals, group -> new DiskCheckpointStore(forcing, folder.resolve(group)));
+    }
+
+    private static HazelcastReplayLog signalsInMemory(
+            IdempotentCalls calls, HazelcastInstance hazelcast, LogOptions options, Clock clock) {
+        return new HazelcastReplayLog(
+                calls, hazelcast, SIGNALS, Overflow.RESERVE * options.signalsBytes(), Overflow.DROP_READ, clock);
     }
 
     /** Stores nothing, for benchmarks and tests. */

@@ -18,6 +18,11 @@ public interface ReplayLog {
     /** False if nothing is stored, because this process runs without a cluster. Then every append succeeds. */
     boolean keeps();
 
+    /** Whether a read can come from a replica that lacks the latest entries. They are never lost, so read again. */
+    default boolean isReplicated() {
+        return false;
+    }
+
     /** Maximum size of a partition's entries, in bytes. */
     long maxBytes();
 

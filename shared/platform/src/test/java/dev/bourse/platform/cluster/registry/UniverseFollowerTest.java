@@ -9,7 +9,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,13 +27,13 @@ class UniverseFollowerTest {
 
     /** Otherwise, the caller that added the instrument would wait forever. */
     @Test
-    void anInstrumentThatWasAddedAndRemovedInOneBurstCountsAsKnown() {
+    void aBurstThatAddsAndRemovesAnInstrumentSettles() {
         UniverseFollower follower = new UniverseFollower(context, (changes, universe) -> {});
         Promise<Future<Void>> known = Promise.promise();
         context.runOnContext(now -> {
             follower.take(new InstrumentChange.Added(A));
             follower.take(new InstrumentChange.Removed(A));
-            known.complete(follower.knows(List.of(A)));
+            known.complete(follower.settled());
         });
 
         known.future().await().await();
