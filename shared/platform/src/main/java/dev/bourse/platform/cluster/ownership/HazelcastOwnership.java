@@ -3,10 +3,10 @@ package dev.bourse.platform.cluster.ownership;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
+import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.map.IMap;
-import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.ClusterRetry;
 import dev.bourse.platform.cluster.member.MapMirror;
@@ -158,8 +158,8 @@ public final class HazelcastOwnership implements Ownership {
                         vertx,
                         vertx.getOrCreateContext(),
                         () -> participantMap.setAsync(participant(group), standing()))
-                // Without a quorum at the start, participate() registers this process later.
-                .recover(failure -> failure instanceof SplitBrainProtectionException
+                // If the cluster is unavailable, participate() registers this process later.
+                .recover(failure -> failure instanceof HazelcastException
                         ? Future.succeededFuture()
                         : Future.failedFuture(failure))
                 .onSuccess(known -> share.check());

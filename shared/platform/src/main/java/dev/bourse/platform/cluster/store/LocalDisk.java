@@ -244,14 +244,15 @@ public final class LocalDisk {
         } catch (NoSuchFileException | FileAlreadyExistsException | ClosedChannelException notTheDisk) {
             throw notTheDisk;
         } catch (IOException unwritable) {
-            String reason = "cannot write to " + directory + ": " + FileFailures.message(unwritable);
-            if (failure.isEmpty()) {
-                LOG.error("{}. Other members will take over this member's partitions and replicas", reason);
-            }
-            failure = Optional.of(reason);
-            throw unwritable;
-        }
-    }
+            fail(FileFailures.message(unwritable));
+throw unwritable; } }
+
+/** Marks the disk as unwritable until a {@link #probe} succeeds. Does not block. */
+void fail(String cause) {
+String reason = "cannot write to " + directory + ": " + cause;
+if (failure.isEmpty()) { LOG.error("{}. Other members will take over this member's partitions and replicas", reason); }
+failure = Optional.of(reason);
+}
 
     private long highest(String file) throws IOException {
         return files(directory.resolve(METADATA)).stream()

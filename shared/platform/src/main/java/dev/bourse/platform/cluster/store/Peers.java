@@ -46,7 +46,10 @@ final class Peers {
     /** The oldest member first. */
     private volatile List<Peer> members = List.of();
 
-    record Peer(String node, Disk disk) {}
+    /** Whether a write is being timed, to detect a hung disk. */
+private boolean watching;
+
+record Peer(String node, Disk disk) {}
 
     private record Envelope(DiskRequest request) {}
 
@@ -165,7 +168,17 @@ final class Peers {
     }
 
     private Future<Object> handle(DiskRequest request) {
-        return workers.executeBlocking(() -> local.orElseThrow().handle(request), false);
+        LocalDisk disk = local.orElseThrow();
+Future<Object> response = workers.executeBlocking(() -> disk.handle(request), false);
+if (request instanceof DiskRequest.Write && !watching) {
+watching = true;
+// Two timers, so that a pause of this process is not blamed on the disk.
+vertx.timer(TIMEOUT_MILLIS).compose(late -> vertx.timer(TIMEOUT_MILLIS)).onSuccess(late -> {
+watching = false;
+if (!response.isComplete()) { disk.fail("a write has been blocked for " + 2 * TIMEOUT_MILLIS + " ms"); }
+});
+}
+return response;
     }
 
     private <R> Future<R> send(Peer peer, String address, Object request, Class<R> type, long timeoutMillis) {
