@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,10 @@ public final class ChaosCommand implements Callable<Integer> {
             description = "Random seed for ticks, orders and faults. With --seeds, this is the first seed.")
     private long seed = 1;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "Run this many seeds of each simulation.")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "Run this many seeds of each simulation, or of --only=overlapping-faults.")
     private @Nullable Long seeds;
 
     @Option(
@@ -165,13 +169,17 @@ public final class ChaosCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (seeds != null || trace || (only != null && only.stream().anyMatch(Names.SIMULATIONS::contains))) {
+        boolean realProcesses = List.of(OverlappingFaults.NAME).equals(only);
+        if ((seeds != null && !realProcesses)
+                || trace
+                || (only != null && only.stream().anyMatch(Names.SIMULATIONS::contains))) {
             return simulate() ? 0 : 2;
         }
         List<String> names = Objects.requireNonNullElse(only, Names.ALL);
         requireAll(names, Names.ALL);
         List<SuiteEntry> chosen = SuiteEntry.all(Optional.ofNullable(from), bots()).stream()
                 .filter(scenario -> names.contains(scenario.name()))
+                .flatMap(this::perSeed)
                 .toList();
         refuse(
                 SPECIFIC.stream()
@@ -189,6 +197,24 @@ public final class ChaosCommand implements Callable<Integer> {
         } finally {
             IoUtil.delete(logs.resolve(CLASSES).toFile(), true);
         }
+    }
+
+    /** Each seed of the overlapping faults gets its own process, logs and verdict. */
+    private Stream<SuiteEntry> perSeed(SuiteEntry scenario) {
+        if (!scenario.name().equals(OverlappingFaults.NAME)) {
+            return Stream.of(scenario);
+        }
+        long count = seedCount(parsed().hasMatchedOption("--seed") ? 1 : size().choose(10, 2));
+        return LongStream.range(seed, seed + count)
+                .mapToObj(each -> OverlappingFaults.entry(scenario.name() + "-" + each, each));
+    }
+
+    private long seedCount(long byDefault) {
+        long count = Objects.requireNonNullElse(seeds, byDefault);
+        if (count < 1) {
+            throw new StartFailure("--seeds must be 1 or more, but is '" + count + "'");
+        }
+        return count;
     }
 
     private List<RealBot> bots() {
@@ -293,10 +319,7 @@ public final class ChaosCommand implements Callable<Integer> {
                 Stream.concat(Stream.of("--short", "--folder"), SPECIFIC.stream())
                         .filter(option -> !option.equals("--seed")),
                 "simulations");
-        long count = Objects.requireNonNullElse(seeds, 1L);
-        if (count < 1) {
-            throw new StartFailure("--seeds must be 1 or more, but is '" + count + "'");
-        }
+        long count = seedCount(1);
         boolean good = true;
         for (SeededSimulation simulation : SeedSuite.ALL) {
             good &= !names.contains(simulation.name()) || new SeedSuite(out, trace).run(simulation, seed, count);

@@ -62,7 +62,9 @@ final class ClusterUnderTest implements AutoCloseable {
         command.addAll(1, archives.flags(kind(name)));
         command.addAll(0, location.command());
         command.add("--management.host=" + location.host());
-        command.add("--management.port=0");
+        if (command.stream().noneMatch(argument -> argument.startsWith("--management.port="))) {
+            command.add("--management.port=0");
+        }
         command.addAll(List.of(more));
         command.add("--cluster.host=" + location.host());
         if (GroupName.of(name) == GroupName.WEB) {

@@ -45,7 +45,7 @@ record ExchangeScenario(
     ExchangeScenario(String name, boolean disconnects, Map<String, String> settings, Consumer<ExchangeRun> script) {
         this(
                 name,
-                () -> !disconnects || TwoMachines.possible()
+                () -> !disconnects || ThreeMachines.possible()
                         ? Optional.empty()
                         : Optional.of("only root can create network namespaces"),
                 () -> disconnects ? new ThreeMachines() : TestEnvironment.PLAIN,

@@ -1,5 +1,6 @@
 package dev.bourse.chaos;
 
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -10,6 +11,18 @@ import java.util.Optional;
 /** HTTP requests to processes that may be dead, frozen or disconnected. */
 final class HttpProbe {
     private static final int TIMEOUT_MILLIS = 3_000;
+
+    /** @param status 0 if there was no response */
+    record Response(int status, String body) {
+        boolean isOk() {
+            return status / 100 == 2;
+        }
+
+        /** The body of a successful response, otherwise an empty object. */
+        JsonObject json() {
+            return isOk() ? new JsonObject(body) : new JsonObject();
+        }
+    }
 
     private HttpProbe() {}
 
@@ -25,6 +38,17 @@ final class HttpProbe {
 
     /** The body of the response, empty if the request failed. The token and the JSON may be empty. */
     static Optional<String> call(String method, String address, String token, String json, int timeoutMillis) {
+        return Optional.of(send(method, address, token, json, timeoutMillis))
+                .filter(Response::isOk)
+                .map(Response::body);
+    }
+
+    /** The response to a GET, whatever its status. */
+    static Response send(String address) {
+        return send("GET", address, "", "", TIMEOUT_MILLIS);
+    }
+
+    static Response send(String method, String address, String token, String json, int timeoutMillis) {
         try {
             HttpURLConnection connection = open(address);
             connection.setRequestMethod(method);
@@ -37,11 +61,12 @@ final class HttpProbe {
                 connection.setRequestProperty("Content-Type", "application/json");
                 connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
             }
-            try (InputStream in = connection.getInputStream()) {
-                return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            int status = connection.getResponseCode();
+            try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+                return new Response(status, in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }
         } catch (IOException none) {
-            return Optional.empty();
+            return new Response(0, none.toString());
         }
     }
 

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 /**
  * The analysis as the Kubernetes overlay {@code production} runs it. Each of three zones is a network namespace with
- * one process of each group, and each process has its own folder. The quorum and backup settings are read from the
- * overlay. Web processes and the observer are lite members, so they neither hold backups nor count for the quorum.
+ * one process of each group, and each process has its own folder. The quorum settings are read from the overlay. Web
+ * processes and the observer are lite members, so they neither hold backups nor count for the quorum.
  */
 final class ProductionZones implements TestEnvironment {
     private static final int ZONES = 3;
@@ -29,7 +29,7 @@ final class ProductionZones implements TestEnvironment {
     ProductionZones(Path folder, Path clusterXml) throws IOException {
         this.folder = folder;
         String overlay = Files.readString(Application.root().resolve(OVERLAY));
-        for (String key : List.of("cluster.size", "cluster.minimum", "cluster.backup-apart", "log.folders")) {
+        for (String key : List.of("cluster.size", "cluster.minimum", "log.folders")) {
             Matcher value =
                     Pattern.compile(SettingSources.variable(key) + "=(\\S+)").matcher(overlay);
             if (!value.find()) {

@@ -27,12 +27,9 @@ import java.util.regex.Pattern;
 record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> start, Consumer<ScenarioRun> script) {
 
     private static final long FROZEN_MILLIS = 9_000;
-    /** The other members wait for heartbeats for 5 s. One pause is shorter, the other slightly longer. */
-    private static final long SHORT_MILLIS = 4_000;
-
+    /** The other members wait for heartbeats for 5 s. */
     private static final long SLIGHTLY_LONGER_MILLIS = 5_600;
 
-    private static final long DISCONNECTED_MILLIS = 15_000;
     private static final int HUNDRED = 100;
 
     /** A scenario without faults during the start. */
@@ -43,9 +40,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
     /** Requirements of a scenario for the machine. */
     enum Needs {
         NOTHING,
-        NETWORK,
         ZONES,
-        DISK,
         PYTHON,
         ONNX,
         VENUES
@@ -62,16 +57,11 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         all.add(new Scenario(
                 "kill-onnx", Needs.ONNX, 30, StoredEngine::awaitInUse, run -> kill(run, "classification")));
         all.add(new Scenario("kill-venue-feed", Needs.VENUES, 30, run -> kill(run, "data")));
-        all.add(new Scenario("kill-random", Needs.NOTHING, 30, Scenario::killAtRandom));
         for (String group : List.of("data", "state", "classification")) {
             all.add(new Scenario("freeze-" + group, Needs.NOTHING, 18, run -> freeze(run, group)));
         }
         all.add(new Scenario("freeze-at-start", Needs.NOTHING, 5, Scenario::freezeAtStart, run -> {}));
-        all.add(new Scenario("freeze-failover", Needs.NOTHING, 15, Scenario::freezeInFailover));
-        all.add(new Scenario("freeze-twice", Needs.NOTHING, 35, Scenario::freezeTwice));
-        all.add(new Scenario("cut", Needs.NETWORK, 35, Scenario::disconnect));
         all.add(new Scenario("lost-zone", Needs.ZONES, 70, Scenario::loseZones));
-        all.add(new Scenario("full-disk", Needs.DISK, 12, Scenario::fillDisk));
         all.add(new Scenario("rolling-restart", Needs.NOTHING, 48, Scenario::restartAll));
         all.add(new Scenario("grow-and-shrink", Needs.NOTHING, 75, Scenario::growAndShrink));
         all.add(new Scenario("kill-hundred", Needs.NOTHING, 20, Scenario::killHundred));
@@ -109,9 +99,8 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
             case NOTHING, ONNX, VENUES -> Optional.empty();
             case PYTHON ->
                 Program.run("python3", "-V").code() == 0 ? Optional.empty() : Optional.of("python3 is missing");
-            case NETWORK, ZONES ->
-                TwoMachines.possible() ? Optional.empty() : Optional.of("only root can create network namespaces");
-            case DISK -> SmallDisk.possible() ? Optional.empty() : Optional.of("only root can mount a small disk");
+            case ZONES ->
+                ThreeMachines.possible() ? Optional.empty() : Optional.of("only root can create network namespaces");
         };
     }
 
@@ -121,7 +110,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
      * miss heartbeats.
      */
     private Path clusterXml(Path folder) throws IOException {
-        int timeoutSeconds = name.startsWith("freeze") || needs == Needs.NETWORK || needs == Needs.ZONES ? 5 : 30;
+        int timeoutSeconds = name.startsWith("freeze") || needs == Needs.ZONES ? 5 : 30;
         Matcher timeout = Pattern.compile("(<property name=\"hazelcast.max.no.heartbeat.seconds\">)\\d+<")
                 .matcher(Files.readString(Application.root().resolve("cluster.xml")));
         if (!timeout.find()) {
@@ -136,9 +125,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
             case PYTHON -> new StoredEngine(folder, PythonEngine.write(folder));
             case ONNX -> new StoredEngine(folder, StoredEngine.writeModel(folder));
             case VENUES -> new ReplayedVenues();
-            case NETWORK -> new TwoMachines();
             case ZONES -> new ProductionZones(folder, clusterXml);
-            case DISK -> new SmallDisk(folder.resolve("disk"));
         };
     }
 
@@ -164,15 +151,6 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         run.restart(name);
     }
 
-    private static void killAtRandom(ScenarioRun run) {
-        Random random = new Random(run.context().seed());
-        List<String> names = run.processes().names();
-        for (int kill = 0; kill < run.context().size().choose(5, 2); kill++) {
-            run.awaitShare(0.1 + 0.15 * kill);
-            killAndRestart(run, names.get(random.nextInt(names.size())));
-        }
-    }
-
     /** Kills one process after another while there are ticks. Each is of another group than the one before. */
     private static void killHundred(ScenarioRun run) {
         run.awaitShare(0.01);
@@ -185,7 +163,13 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
 
     private static void freeze(ScenarioRun run, String group) {
         run.awaitShare(0.1);
-        freeze(run, group + "-1", FROZEN_MILLIS);
+        String name = group + "-1";
+        run.injectFault("SIGSTOP " + group, () -> {
+            run.processes().get(name).signal("STOP");
+            run.sleep(FROZEN_MILLIS);
+            run.processes().get(name).signal("CONT");
+        });
+        run.awaitReady(name);
     }
 
     /** Freezes a process that has just joined. The others must continue without it while more processes join. */
@@ -195,45 +179,6 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         run.processes().get(name).signal("STOP");
         run.sleep(SLIGHTLY_LONGER_MILLIS);
         run.processes().get(name).signal("CONT");
-    }
-
-    /** A pause that is too short for a removal from the cluster, during a failover. */
-    private static void freezeInFailover(ScenarioRun run) {
-        run.awaitShare(0.1);
-        run.injectFault("SIGKILL state, SIGSTOP data", () -> {
-            run.kill("state-1");
-            run.processes().get("data-1").signal("STOP");
-            run.sleep(SHORT_MILLIS);
-            run.processes().get("data-1").signal("CONT");
-        });
-        run.restart("state-1");
-    }
-
-    /** The second pause starts while the cluster may still handle the first one. */
-    private static void freezeTwice(ScenarioRun run) {
-        freeze(run, "state-1", SLIGHTLY_LONGER_MILLIS);
-        freeze(run, "data-1", FROZEN_MILLIS);
-    }
-
-    private static void freeze(ScenarioRun run, String name, long millis) {
-        run.injectFault("SIGSTOP " + GroupName.of(name), () -> {
-            run.processes().get(name).signal("STOP");
-            run.sleep(millis);
-            run.processes().get(name).signal("CONT");
-        });
-        run.awaitReady(name);
-    }
-
-    private static void disconnect(ScenarioRun run) {
-        run.awaitShare(0.1);
-        if (run.environment() instanceof TwoMachines machines) {
-            run.injectFault("network disconnected", () -> {
-                machines.disconnect();
-                run.sleep(DISCONNECTED_MILLIS);
-            });
-            run.injectFault("network reconnected", machines::reconnect);
-            run.processes().names().forEach(run::awaitReady);
-        }
     }
 
     /**
@@ -272,15 +217,6 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         return run.processes().names().stream()
                 .filter(name -> ProductionZones.zoneOf(name) == ProductionZones.zoneOf(oldest))
                 .toList();
-    }
-
-    private static void fillDisk(ScenarioRun run) {
-        run.awaitShare(0.1);
-        if (run.environment() instanceof SmallDisk disk) {
-            run.injectFault("full disk", disk::fill);
-            run.awaitShare(0.6);
-            run.injectFault("disk freed", disk::empty);
-        }
     }
 
     private static void restartAll(ScenarioRun run) {

@@ -110,14 +110,9 @@ final class ScenarioRun implements AutoCloseable {
         List<String> settings = SettingSources.asArguments(own);
         if (GroupName.of(process) == GroupName.DATA) {
             settings.addAll(feedSettings);
-            environment.disk().ifPresent(disk -> settings.add("--data.rejects.file=" + disk.resolve(process)));
         }
         if (GroupName.of(process) == GroupName.CLASSIFICATION) {
             settings.addAll(environment.classificationSettings());
-            environment.disk().ifPresent(disk -> {
-                settings.add("--classification.log=signals");
-                settings.add("--classification.log-file=" + disk.resolve(process));
-            });
         }
         if (List.of(GroupName.STATE, GroupName.CLASSIFICATION).contains(GroupName.of(process))) {
             settings.add("--" + ExpectedResult.INDICATORS);
@@ -125,7 +120,7 @@ final class ScenarioRun implements AutoCloseable {
         if (GroupName.of(process) == GroupName.STATE) {
             settings.addAll(List.of("--" + ExpectedResult.DERIVED, "--" + ExpectedResult.DERIVED_INTERVAL));
         }
-        settings.add("--log.file=" + environment.disk().orElse(context.folder()).resolve(process + "-own.log"));
+        settings.add("--log.file=" + context.folder().resolve(process + "-own.log"));
         return settings;
     }
 

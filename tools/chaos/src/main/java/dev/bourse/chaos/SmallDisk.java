@@ -6,12 +6,12 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.nio.file.StandardOpenOption;
 
-/** A disk of a few megabytes for all files that processes write. Needs root. */
-final class SmallDisk implements TestEnvironment {
+/** A disk of one process that is small enough to fill. Needs root. */
+final class SmallDisk implements AutoCloseable {
     private static final int BLOCK = 1 << 16;
-    private static final int MAX_BLOCKS = 1 << 10;
+    private static final int MAX_BLOCKS = 1 << 12;
 
     private final Path disk;
 
@@ -22,7 +22,7 @@ final class SmallDisk implements TestEnvironment {
         } catch (IOException unmade) {
             throw new UncheckedIOException(unmade);
         }
-        Program.runOrThrow("mount", "-t", "tmpfs", "-o", "size=8m", "tmpfs", disk.toString());
+        Program.runOrThrow("mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", disk.toString());
     }
 
     /** Whether such a disk can be mounted on this machine. */
@@ -38,9 +38,10 @@ final class SmallDisk implements TestEnvironment {
         }
     }
 
-    /** Fills the disk completely. */
+    /** Fills the disk completely, including any space that was freed since the last call. */
     void fill() {
-        try (OutputStream out = Files.newOutputStream(disk.resolve("ballast"))) {
+        try (OutputStream out =
+                Files.newOutputStream(disk.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             byte[] block = new byte[BLOCK];
             for (int blocks = 0; blocks < MAX_BLOCKS; blocks++) {
                 out.write(block);
@@ -50,7 +51,7 @@ final class SmallDisk implements TestEnvironment {
         }
     }
 
-    void empty() {
+    void free() {
         try {
             Files.deleteIfExists(disk.resolve("ballast"));
         } catch (IOException stuck) {
@@ -58,13 +59,16 @@ final class SmallDisk implements TestEnvironment {
         }
     }
 
-    @Override
-    public Optional<Path> disk() {
-        return Optional.of(disk);
+    /** Deletes all files, like a replacement of the disk. */
+    void erase() {
+        Program.runOrThrow("find", disk.toString(), "-mindepth", "1", "-delete");
     }
 
+    /** Unmounts the disk, and keeps a copy of its files for diagnosis. */
     @Override
     public void close() {
+        free();
+        Program.run("cp", "-a", disk.toString(), disk + "-copy");
         Program.run("umount", "-l", disk.toString());
     }
 }

@@ -37,6 +37,7 @@ record SuiteEntry(String name, Set<String> options, Supplier<Optional<String>> o
                     each::impossible,
                     context -> each.run(context).faults()));
         }
+        all.add(OverlappingFaults.entry(OverlappingFaults.NAME, 1));
         for (ExchangeScenario each : ExchangeScenario.all()) {
             all.add(new SuiteEntry(
                     each.name(),

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The machines, the network and the disk of the processes in a run. */
+/** The machines and the network of the processes in a run. */
 interface TestEnvironment extends AutoCloseable {
     /** Addresses of possible cluster members. */
     default List<String> hosts() {
@@ -39,11 +39,6 @@ interface TestEnvironment extends AutoCloseable {
     /** Further settings of the classification processes. */
     default List<String> classificationSettings() {
         return List.of();
-    }
-
-    /** A small disk for the files that processes write, if there is one. */
-    default Optional<Path> disk() {
-        return Optional.empty();
     }
 
     /** The number of processes of each analysis group. */

@@ -2,6 +2,7 @@ package dev.bourse.chaos;
 
 import dev.bourse.platform.process.Program;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -31,6 +32,17 @@ final class ThreeMachines implements TestEnvironment {
         }
     }
 
+    /** Whether network namespaces can be created on this machine. */
+    static boolean possible() {
+        boolean possible = Program.run("ip", "netns", "add", "bourse-try").code() == 0
+                && Program.run("ip", "link", "add", "bourse-try0", "type", "veth", "peer", "name", "bourse-try1")
+                                .code()
+                        == 0;
+        Program.run("ip", "link", "del", "bourse-try0");
+        Program.run("ip", "netns", "del", "bourse-try");
+        return possible;
+    }
+
     /** Disconnects a node from the network. */
     void disconnect(int node) {
         Program.runOrThrow("ip", "link", "set", cable(node), "down");
@@ -45,8 +57,25 @@ final class ThreeMachines implements TestEnvironment {
      * still arrives.
      */
     void loseAnswers(int node) {
+        drop(node, HERE);
+    }
+
+    /** Cuts these nodes off from all other nodes, and reconnects the rest. Clients still reach every node. */
+    void partition(Set<Integer> isolated) {
+        for (int from = 0; from < MACHINES; from++) {
+            for (int to = 0; to < MACHINES; to++) {
+                if (from != to && (isolated.contains(from) || isolated.contains(to))) {
+                    drop(from, host(to));
+                } else {
+                    Program.run("ip", "-n", name(from), "neigh", "del", host(to), "dev", "eth0");
+                }
+            }
+        }
+    }
+
+    private static void drop(int node, String destination) {
         Program.runOrThrow(
-                "ip", "-n", name(node), "neigh", "replace", HERE, "lladdr", "02:00:00:00:00:01", "dev", "eth0");
+                "ip", "-n", name(node), "neigh", "replace", destination, "lladdr", "02:00:00:00:00:01", "dev", "eth0");
     }
 
     void deliverAnswers(int node) {
