@@ -133,10 +133,6 @@ spec:
         - name: cluster
           configMap:
             name: bourse-cluster
-        # Payloads of engines from the registry, which can be large.
-        - name: payloads
-          emptyDir:
-            sizeLimit: 8Gi
         - name: temporary
           emptyDir:
             sizeLimit: 256Mi
@@ -149,6 +145,14 @@ spec:
         resources:
           requests:
             storage: 5Gi
+    # The local copy of the engine registry. Payloads can be large, so they must not fill the other volume.
+    - metadata:
+        name: payloads
+      spec:
+        accessModes: ["ReadWriteOnce"]
+        resources:
+          requests:
+            storage: 8Gi
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -75,6 +75,9 @@ spec:
                 secretKeyRef:
                   name: bourse-redis
                   key: reader
+            # This pod has no volume. Without Redis, a new pod takes the configuration from the cluster.
+            - name: BOURSE_REDIS_COPY
+              value: /tmp/configuration.json
             # For the copy of chat and news.
             - name: BOURSE_WEB_DATABASE_URL
               valueFrom:

@@ -84,7 +84,9 @@ class RedisUsersIT {
         admin.send(Request.cmd(Command.FLUSHALL)).await();
         try (RedisDump writing = new RedisDump(RedisAddress.parse(server.url()))) {
             writing.load(folder);
-            assertThat(writing.keys()).hasSize(RedisDump.check(folder));
+            assertThat(writing.keys())
+                    .contains("configuration", "engine:stamps")
+                    .hasSize(RedisDump.check(folder) + 2);
         }
 
         assertThat(admin.batch(reads).await()).hasToString(before);
@@ -102,6 +104,13 @@ class RedisUsersIT {
         for (String group : List.of("web", "state", "classification")) {
             assertDenied(vertx, group, NO_GROUP);
             assertDenied(vertx, group, GATEWAY_ONLY);
+        }
+    }
+
+    @Test
+    void onlyClassificationCanOfferEnginesForARefill(Vertx vertx) {
+        for (String group : List.of("web", "state", "gateway", "backup")) {
+            assertDenied(vertx, group, List.of("RPUSH engines:copies:1 program"));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.classification.registry.EngineRegistry;
 import dev.bourse.classification.registry.PayloadFolder;
 import dev.bourse.classification.registry.PayloadLoader;
+import dev.bourse.classification.registry.RegistryCopy;
 import dev.bourse.classification.registry.ScanDeployments;
 import dev.bourse.classification.serving.EngineCalls;
 import dev.bourse.classification.serving.EngineServer;
@@ -21,6 +22,7 @@ import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ public final class ClassificationGroup implements Group {
 
     private final Supplier<EngineLoader> loader;
     private @Nullable Engines engines;
+    private volatile Optional<RegistryCopy> registryCopy = Optional.empty();
     private volatile CompanyIndex companies = CompanyIndex.EMPTY;
 
     /** A group with the engines on the class path. */
@@ -89,9 +92,8 @@ public final class ClassificationGroup implements Group {
     private void followRegistry(
             Node node, ClassificationOptions options, RegistryOptions registryOptions, Partitions owned) {
         registryOptions.redis().ifPresent(address -> {
-            EngineRegistry registry = new EngineRegistry(
-                    node.vertx(),
-                    RedisLink.open(node.vertx(), address, REDIS_TIMEOUT, opened -> Future.succeededFuture()));
+            RedisLink redis = RedisLink.open(node.vertx(), address, REDIS_TIMEOUT, opened -> Future.succeededFuture());
+            EngineRegistry registry = new EngineRegistry(node.vertx(), redis);
             PayloadFolder folder = new PayloadFolder(node.vertx(), registryOptions.folder());
             Counter restarts = node.telemetry()
                     .counter("classification.python.restarts", "Python processes restarted after they exited or hung");
@@ -112,26 +114,20 @@ public final class ClassificationGroup implements Group {
                     registryOptions.python(),
                     restarts::increment);
             EngineCalls.onServed(node.vertx(), owned::served);
-            new EngineRollout(
-                            node,
-                            registry,
-                            folder,
-                            new EngineServer(
-                                    node,
-                                    owned.engines().monitor(),
-                                    registryOptions.timeout(),
-                                    registry,
-                                    folder,
-                                    payloads),
-                            options.layout(),
-                            registryOptions.shadow(),
-                            owned::offer)
-                    .start();
+            EngineServer server = new EngineServer(
+                    node, owned.engines().monitor(), registryOptions.timeout(), registry, folder, payloads);
+            RegistryCopy.open(node.vertx(), address, redis, folder, node.telemetry())
+                    .onSuccess(copy -> registryCopy = Optional.of(copy))
+                    .onSuccess(copy -> new EngineRollout(
+                                    node, copy, server, options.layout(), registryOptions.shadow(), owned::offer)
+                            .start())
+                    .onFailure(failure -> LOG.error("classification: cannot follow the engine registry", failure));
         });
     }
 
     @Override
     public Future<?> stop() {
+        registryCopy.ifPresent(RegistryCopy::stop);
         if (engines != null) {
             engines.close();
         }

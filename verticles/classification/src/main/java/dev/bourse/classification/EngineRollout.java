@@ -3,8 +3,7 @@ package dev.bourse.classification;
 import dev.bourse.classification.evaluation.EvaluationRequest;
 import dev.bourse.classification.partition.EngineOffer;
 import dev.bourse.classification.partition.EngineVersion;
-import dev.bourse.classification.registry.EngineRegistry;
-import dev.bourse.classification.registry.PayloadFolder;
+import dev.bourse.classification.registry.RegistryCopy;
 import dev.bourse.classification.registry.RegistryEntry;
 import dev.bourse.classification.serving.EngineCalls;
 import dev.bourse.classification.serving.EngineServer;
@@ -34,10 +33,14 @@ final class EngineRollout {
     private static final Logger LOG = LoggerFactory.getLogger(EngineRollout.class);
     private static final long TICK_MILLIS = 1_000;
 
+    /** Processes that are ahead of Redis publish the time of their latest change here. */
+    static final String AHEAD = "classification.registry.ahead";
+
+    private static final int HOLD_TICKS = 3;
+
     private final Node node;
     private final Context context;
-    private final EngineRegistry registry;
-    private final PayloadFolder folder;
+    private final RegistryCopy registry;
     private final EngineServer server;
     private final StateLayout layout;
     private final long shadowNanos;
@@ -49,6 +52,12 @@ final class EngineRollout {
     private Optional<Map<String, RegistryEntry>> entries = Optional.empty();
     private boolean listing;
     private boolean serving;
+
+    /**
+     * While this is positive, another process may know engines that both Redis and this process lack. The partitions
+     * then get no offers, and so keep the engines of their checkpoints.
+     */
+    private int heldTicks;
 
     /**
      * The data that is sent to the partitions each second.
@@ -65,8 +74,7 @@ final class EngineRollout {
      */
     EngineRollout(
             Node node,
-            EngineRegistry registry,
-            PayloadFolder folder,
+            RegistryCopy registry,
             EngineServer server,
             StateLayout layout,
             Duration shadow,
@@ -74,7 +82,6 @@ final class EngineRollout {
         this.node = node;
         this.context = node.vertx().getOrCreateContext();
         this.registry = registry;
-        this.folder = folder;
         this.server = server;
         this.layout = layout;
         this.shadowNanos = shadow.toNanos();
@@ -84,29 +91,37 @@ final class EngineRollout {
     }
 
     void start() {
-        context.runOnContext(start -> folder.lastList().onComplete(read -> {
-            // Uses the stored list only if none has come from Redis, which would be newer.
-            if (read.succeeded() && entries.isEmpty()) {
-                entries = read.result();
-            }
+        context.runOnContext(start -> {
+            entries = registry.entries();
+            heldTicks = node.vertx().isClustered() ? HOLD_TICKS : 0;
+            node.vertx().eventBus().<Long>consumer(AHEAD, change -> {
+                if (change.body() > registry.lastChange()) {
+                    heldTicks = 3 * HOLD_TICKS;
+                }
+            });
             tick();
             node.vertx().setPeriodic(TICK_MILLIS, due -> tick());
-        }));
+        });
     }
 
     private void tick() {
         if (!listing) {
             listing = true;
-            registry.list().onComplete(listed -> {
+            registry.refresh().onComplete(refreshed -> {
                 listing = false;
-                if (listed.succeeded()) {
-                    listed(listed.result());
-                }
+                registry.entries().ifPresent(this::listed);
             });
         }
         server.tick(entries.orElse(Map.of()).values().stream()
                 .map(RegistryEntry::current)
                 .toList());
+        if (registry.isAheadOfRedis()) {
+            node.vertx().eventBus().publish(AHEAD, registry.lastChange());
+        }
+        if (heldTicks > 0) {
+            heldTicks--;
+            return;
+        }
         entries.ifPresent(known -> {
             serve(known);
             known.values().forEach(entry -> probe(entry.current()));
@@ -133,16 +148,9 @@ final class EngineRollout {
         });
         readySince.keySet().retainAll(versions);
         barInputs.keySet().retainAll(versions);
-        folder.retain(versions)
-                .compose(deleted -> folder.storeList(found))
-                .onFailure(failure -> LOG.warn("classification: cannot update the payload directory", failure));
-        serve(found);
     }
 
-    /**
-     * Registers this process to run engines. Also called for the stored list, because the list from Redis may be the
-     * same or may never arrive.
-     */
+    /** Registers this process to run engines. */
     private void serve(Map<String, RegistryEntry> known) {
         if (!known.isEmpty() && !serving) {
             serving = true;

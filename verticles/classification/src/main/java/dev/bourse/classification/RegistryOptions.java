@@ -1,6 +1,7 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.python.PythonOptions;
+import dev.bourse.classification.registry.PayloadFolder;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
@@ -29,7 +30,7 @@ record RegistryOptions(
     static RegistryOptions from(Settings settings) {
         return new RegistryOptions(
                 RedisAddress.from(settings),
-                settings.path("classification.payload-folder", Path.of("data", "engines")),
+                PayloadFolder.path(settings),
                 settings.duration("classification.shadow-time", "10s", "0s", "1d"),
                 settings.duration("classification.engine-timeout", "1m", "1s", "1h"),
                 CalendarOptions.from(settings).calendar(),

@@ -17,16 +17,14 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.log.LogEntry;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,11 +80,43 @@ class EngineFailoverIT {
 
             registry.put(StepEngine.ID, "2");
             sendUntilOneHasSignalsOf("2");
-            (hasPayload(first) ? first : second).kill();
+            (runsEngine(first) ? first : second).kill();
             sendUntilAllHaveSignalsOf("2");
             await().until(() -> flows.values().stream()
                     .allMatch(flow -> flow.stage().ready() && flow.stage().inFlight() == 0));
 
+            flows.keySet().forEach(partition -> assertEveryStep(logged(front.node(), partition)));
+        }
+    }
+
+    @Test
+    void aNewProcessDoesNotDropTheEnginesThatRedisHasLost(Vertx vertx) throws Exception {
+        TestNode.TestCluster cluster = TestNode.cluster().with("cluster.partitions", String.valueOf(PARTITIONS));
+        try (TestRegistry registry = new TestRegistry(vertx, folder);
+                TestNode front = cluster.start("state");
+                TestNode first = cluster.start("classification");
+                TestNode second = cluster.start("classification")) {
+            deploy(first, registry);
+            addInstruments(front.node());
+            registry.put(StepEngine.ID, "1");
+            sendUntilAllHaveSignalsOf("1");
+            registry.restartEmpty();
+            AtomicInteger seconds = new AtomicInteger();
+            front.node().vertx().eventBus().consumer(EngineRollout.AHEAD, tick -> seconds.incrementAndGet());
+            await().until(() -> seconds.get() > 0);
+
+            deploy(second, registry);
+            TestNode.awaitShares("classification", first, second);
+            seconds.set(0);
+            await().until(() -> seconds.get() > 5);
+
+            long before = sequence;
+            await().until(() -> {
+                send();
+                return flows.values().stream()
+                        .allMatch(flow -> flow.hasSignalsOf("1")
+                                && flow.signals().getLast().cause().sequence() > before);
+            });
             flows.keySet().forEach(partition -> assertEveryStep(logged(front.node(), partition)));
         }
     }
@@ -97,11 +127,8 @@ class EngineFailoverIT {
                 node.node().hazelcast().getCluster().getLocalMember().getUuid().toString());
     }
 
-    /** Whether the engine runs in this process. */
-    private boolean hasPayload(TestNode node) throws IOException {
-        try (Stream<Path> files = Files.list(payloads(node))) {
-            return files.anyMatch(file -> file.toString().endsWith(".payload"));
-        }
+    private static boolean runsEngine(TestNode node) {
+        return !node.telemetry().scrape().contains("bourse_classification_registry_loaded 0");
     }
 
     private void deploy(TestNode node, TestRegistry registry) {

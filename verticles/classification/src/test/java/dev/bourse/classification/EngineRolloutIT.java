@@ -130,6 +130,21 @@ class EngineRolloutIT {
         assertThat(sendUntil("limit", "100", 95)).isEqualTo("BELOW");
     }
 
+    @Test
+    void anEngineOutlivesAnEmptiedRedisAndARestartOfItsProcess() throws Exception {
+        registry.put(LimitEngine.ID, "100");
+        assertThat(sendUntil("limit", "100", 105)).isEqualTo("ABOVE");
+
+        registry.restartEmpty();
+
+        await().until(() -> testNode.telemetry().scrape().contains("bourse_redis_outdated{content=\"engines\"} 1"));
+        assertThat(sendUntil("limit", "100", 95)).isEqualTo("BELOW");
+        testNode.close();
+        group.stop().await();
+        startProcess();
+        assertThat(sendUntil("limit", "100", 105)).isEqualTo("ABOVE");
+    }
+
     /** Sends states with this price until a signal of this version comes, and returns its class. */
     private String sendUntil(String engine, String version, long price) {
         List<Signal> found = new ArrayList<>();

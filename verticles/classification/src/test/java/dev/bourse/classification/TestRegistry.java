@@ -13,6 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -72,6 +73,12 @@ final class TestRegistry implements AutoCloseable {
     private static Buffer chunk(byte[] start, long offset, long bytes) {
         int length = (int) Math.min(EngineRegistry.CHUNK_BYTES, bytes - offset);
         return Buffer.buffer(offset == 0 ? Arrays.copyOf(start, length) : new byte[length]);
+    }
+
+    void restartEmpty() throws IOException {
+        server.kill();
+        Files.move(folder.resolve("redis/data"), folder.resolve("lost"));
+        server.start();
     }
 
     void resume(String engine) {

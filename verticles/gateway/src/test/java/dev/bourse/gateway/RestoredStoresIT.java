@@ -9,12 +9,19 @@ import static org.awaitility.Awaitility.await;
 
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.redis.DurableHash;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.servers.EmbeddedRedis;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Request;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -209,7 +216,17 @@ class RestoredStoresIT {
 
             assertThat(refusal(nodes, empty, Map.of("gateway.accept", code(refusal), "redis.url", other.url())))
                     .startsWith("the Redis server at ")
-                    .contains(" is new, but ");
+                    .contains(" is new, but ", "config refill");
+
+            Vertx vertx = Vertx.vertx();
+            RedisLink admin = RedisLink.open(
+                    vertx,
+                    RedisAddress.parse(other.url()),
+                    Duration.ofMinutes(1),
+                    opened -> opened.send(Request.cmd(Command.SET, DurableHash.REFILLED, 1)));
+            admin.connected(Duration.ofMinutes(1)).await();
+            vertx.close().await();
+            start(nodes, empty, Map.of("redis.url", other.url())).close();
         }
     }
 

@@ -48,6 +48,11 @@ public final class Settings {
         return new Settings(SettingSources.commandLine(values));
     }
 
+    /** New, unread settings with another shared configuration. Values that must be local are left out. */
+    public Settings withShared(Map<String, String> configuration) {
+        return new Settings(sources.withShared(configuration));
+    }
+
     /**
      * Follows changes of settings while the process runs, as {@link LiveSettings#follow} describes. Example:
      * {@code settings.follow(RateOptions::from, limiter::change)}.

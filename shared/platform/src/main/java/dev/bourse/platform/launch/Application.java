@@ -241,7 +241,7 @@ public final class Application {
         Logger log = LoggerFactory.getLogger(Application.class);
         logSettings(options, settings, log);
         configuration.ifPresent(shared -> log.info("configuration: {}", shared.source()));
-        RunningProcess process = new RunningProcess(options, settings, clock, groups);
+        RunningProcess process = new RunningProcess(options, settings, configuration, clock, groups);
         Watchdog.watchThreads(process.health());
         // It also watches the start, which would otherwise wait for ever for a part that has failed.
         Runnable unwatch = Watchdog.start(process.health(), why -> cannotGoOn(why, log));
@@ -256,11 +256,9 @@ public final class Application {
             return 1;
         }
         stopping = () -> stop(process, supervision.map(Application::allStop).orElse(false), log);
-        settings.follow(LogLevels::from, Logging::set);
-        configuration.ifPresent(shared -> {
-            shared.follow(settings.live(), process.name(), next -> check(next, groups));
-            process.measure(shared);
-        });
+        process.settings().follow(LogLevels::from, Logging::set);
+        configuration.ifPresent(
+                shared -> shared.follow(process.settings().live(), process.name(), next -> check(next, groups)));
         long millis = ManagementFactory.getRuntimeMXBean().getUptime();
         String management = process.managementAddress().orElse("-");
         log.info("up after {} ms, management at http://{}", millis, management);

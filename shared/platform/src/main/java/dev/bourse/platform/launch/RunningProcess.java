@@ -4,6 +4,7 @@ import dev.bourse.platform.cluster.Membership;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.member.ProcessIdentity;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.config.store.ProcessConfiguration;
 import dev.bourse.platform.management.ManagementServer;
 import dev.bourse.platform.management.SurveyResponder;
@@ -11,6 +12,8 @@ import dev.bourse.platform.survey.ProcessReport;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.LatencyMonitor;
 import dev.bourse.platform.telemetry.LatencyThresholds;
+import dev.bourse.platform.telemetry.LogLevels;
+import dev.bourse.platform.telemetry.Logging;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -41,7 +44,7 @@ final class RunningProcess {
     private static final int KILLED = 137;
 
     private final ProcessOptions options;
-    private final Settings settings;
+    private final Optional<ProcessConfiguration> configuration;
     private final Clock clock;
     private final List<Group> groups;
     private final PrometheusTelemetry telemetry;
@@ -50,14 +53,22 @@ final class RunningProcess {
     private @Nullable Membership membership;
     private @Nullable HttpServer management;
     private volatile Optional<SurveyResponder> responder = Optional.empty();
+    private volatile Settings settings;
     private volatile boolean up;
 
-    RunningProcess(ProcessOptions options, Settings settings, Clock clock, Group... groups) {
+    RunningProcess(
+            ProcessOptions options,
+            Settings settings,
+            Optional<ProcessConfiguration> configuration,
+            Clock clock,
+            Group... groups) {
+        this.configuration = configuration;
         this.clock = clock;
         this.options = options;
         this.settings = settings;
         this.groups = Arrays.asList(groups);
         this.telemetry = new PrometheusTelemetry().withJvm();
+        configuration.ifPresent(shared -> shared.measure(telemetry));
     }
 
     /** Starts all parts. Call {@link #stop} even if the start fails. */
@@ -74,7 +85,8 @@ final class RunningProcess {
                     return listen(joined);
                 })
                 .compose(listening -> agree())
-                .compose(agreed -> deploy())
+                .compose(agreed -> shareConfiguration())
+                .compose(shared -> deploy())
                 .onSuccess(deployed -> up = true);
     }
 
@@ -100,9 +112,9 @@ final class RunningProcess {
         return membership == null ? "" : membership.node().name();
     }
 
-    /** Shows the version of the configuration as a metric. */
-    void measure(ProcessConfiguration configuration) {
-        telemetry.gauge("configuration.version", "Version of the shared configuration in use", configuration::version);
+    /** The settings that the groups were deployed with. */
+    Settings settings() {
+        return settings;
     }
 
     /** The address of the management server, as host:port. */
@@ -127,6 +139,7 @@ final class RunningProcess {
     private Future<Void> stop(Function<Membership, Future<Void>> leave) {
         up = false;
         responder.ifPresent(SurveyResponder::close);
+        configuration.ifPresent(ProcessConfiguration::leave);
         return Future.join(deployed.reversed().stream()
                         .map(group -> Future.future(
                                 promise -> group.stop().<Void>mapEmpty().onComplete(promise)))
@@ -162,7 +175,7 @@ final class RunningProcess {
     private void watchLatency(Node node) {
         LatencyMonitor latency = telemetry.latency();
         latency.change(options.thresholds());
-        settings.follow(LatencyThresholds::from, latency::change);
+
         telemetry.gauge(
                 "clock.seconds",
                 "Wall clock time of this process, in seconds since 1970",
@@ -227,11 +240,38 @@ final class RunningProcess {
         return membership.agree();
     }
 
+    /** A member that could not read the latest configuration from Redis takes it from the cluster. */
+    private Future<?> shareConfiguration() {
+        if (membership == null || configuration.isEmpty() || !options.cluster().join()) {
+            return Future.succeededFuture();
+        }
+        Node node = membership.node();
+        return configuration
+                .get()
+                .join(node.vertx(), node.hazelcast())
+                .compose(mirrored -> node.vertx()
+                        .executeBlocking(
+                                () -> {
+                                    mirrored.ifPresent(found -> replaceSettings(settings.withShared(found.values())));
+                                    return true;
+                                },
+                                false));
+    }
+
+    private void replaceSettings(Settings next) {
+        Application.check(next, groups.toArray(Group[]::new));
+        StartFailure.unlessEmpty(next.faults());
+        Logging.set(LogLevels.from(next));
+        telemetry.latency().change(LatencyThresholds.from(next));
+        settings = next;
+    }
+
     private Future<Void> deploy() {
         if (membership == null) {
             return Future.failedFuture("this process is not a member of the cluster");
         }
         Node node = membership.node();
+        settings.follow(LatencyThresholds::from, telemetry.latency()::change);
         List<Future<?>> futures = new ArrayList<>();
         for (Group group : groups) {
             deployed.add(group);

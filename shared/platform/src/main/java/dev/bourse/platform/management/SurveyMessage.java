@@ -8,7 +8,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
-import io.vertx.redis.client.ResponseType;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
@@ -30,19 +29,7 @@ record SurveyMessage(String client, long number, String type, JsonObject body) {
     /** Subscribes to a channel, also after each new connection. */
     static RedisLink subscribe(Vertx vertx, RedisAddress address, String channel, Consumer<SurveyMessage> receiver) {
         return RedisLink.subscriber(
-                vertx,
-                address,
-                REDIS_TIMEOUT,
-                connection -> connection
-                        .handler(message -> {
-                            // The reply to a ping can arrive here too.
-                            if (message.type() != ResponseType.SIMPLE
-                                    && message.size() == 3
-                                    && message.get(0).toString().equals("message")) {
-                                receiver.accept(of(message.get(2).toBuffer().toJsonObject()));
-                            }
-                        })
-                        .send(Request.cmd(Command.SUBSCRIBE).arg(channel)));
+                vertx, address, REDIS_TIMEOUT, channel, message -> receiver.accept(of(message.toJsonObject())));
     }
 
     static SurveyMessage of(JsonObject json) {

@@ -1,6 +1,7 @@
 package dev.bourse.platform.redis;
 
 import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
@@ -39,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 public final class RedisDump implements AutoCloseable {
     /** Keys that are not dumped, because the processes write them again by themselves. */
     private static final Pattern PASSING = Pattern.compile(
-            "(state|states|signal|signals|cache|survey|configuration:reviews):.*"
-                    + "|audit:reader|engines:status|exchange:instruments",
+            "(state|states|signal|signals|cache|survey|configuration:reviews|engines:copies):.*"
+                    + "|configuration:refilled|audit:reader|engines:status|exchange:instruments",
             Pattern.DOTALL);
 
     /** A payload is large and never changes, so it has a file of its own. All other keys are read at one moment. */
@@ -173,7 +174,10 @@ public final class RedisDump implements AutoCloseable {
         return keys.size();
     }
 
-    /** Creates the keys of a dump, the payloads first. The server must have none of them. */
+    /**
+     * Creates the keys of a dump, the payloads first. The server must have none of them. The restored data replaces the
+     * local copies of all processes.
+     */
     public void load(Path folder) throws IOException {
         await(redis.connected(CONNECT));
         for (Path file : files(folder)) {
@@ -187,6 +191,9 @@ public final class RedisDump implements AutoCloseable {
             for (int from = 0; from < requests.size(); from += BATCH) {
                 await(redis.batch(requests.subList(from, Math.min(requests.size(), from + BATCH))));
             }
+        }
+        for (DurableHash hash : DurableHash.values()) {
+            await(hash.markRestored(redis, Clock.SYSTEM.millis()));
         }
     }
 

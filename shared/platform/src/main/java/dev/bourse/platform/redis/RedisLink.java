@@ -3,12 +3,14 @@ package dev.bourse.platform.redis;
 import dev.bourse.platform.flow.Backoff;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
+import io.vertx.redis.client.ResponseType;
 import io.vertx.redis.client.impl.types.ErrorType;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +96,25 @@ public final class RedisLink {
             }
         });
         return link;
+    }
+
+    /** A subscriber to one channel. */
+    public static RedisLink subscriber(
+            Vertx vertx, RedisAddress address, Duration timeout, String channel, Consumer<Buffer> receiver) {
+        return subscriber(
+                vertx,
+                address,
+                timeout,
+                connection -> connection
+                        .handler(message -> {
+                            // The reply to a ping can arrive here too.
+                            if (message.type() != ResponseType.SIMPLE
+                                    && message.size() == 3
+                                    && message.get(0).toString().equals("message")) {
+                                receiver.accept(message.get(2).toBuffer());
+                            }
+                        })
+                        .send(Request.cmd(Command.SUBSCRIBE).arg(channel)));
     }
 
     /** Sends a command. */

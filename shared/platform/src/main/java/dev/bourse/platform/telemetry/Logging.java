@@ -66,7 +66,7 @@ public final class Logging {
     /** Drops the messages of connections until {@link #configure}. */
     public static void muteConnections() {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        for (String logger : new String[] {"dev.bourse.platform.redis", "io.vertx"}) {
+        for (String logger : new String[] {"dev.bourse.platform.redis.RedisLink", "io.vertx"}) {
             context.getLogger(logger).setLevel(Level.OFF);
         }
     }

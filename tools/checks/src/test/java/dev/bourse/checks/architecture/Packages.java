@@ -198,6 +198,7 @@ final class Packages {
         "dev.bourse.platform.launch.DedicatedVertx",
         // The main thread, before the process has event loops, and the tests.
         "dev.bourse.servers.ServerProcess",
+        "dev.bourse.standalone.servers.AutomaticRefill",
         // The main thread while it joins, and a thread that ends the membership, since those of Vert.x end with it.
         "dev.bourse.platform.cluster.Membership",
         // Hazelcast's thread for migrations, which blocks for the data, too.

@@ -1,5 +1,7 @@
 package dev.bourse.cli.configure;
 
+import dev.bourse.classification.registry.PayloadFolder;
+import dev.bourse.classification.registry.RedisRefill;
 import dev.bourse.cli.cluster.GroupName;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.platform.bus.Retry;
@@ -13,6 +15,7 @@ import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.config.store.ChangeResult;
 import dev.bourse.platform.config.store.Configuration;
 import dev.bourse.platform.config.store.ConfigurationChange;
+import dev.bourse.platform.config.store.ConfigurationOptions;
 import dev.bourse.platform.config.store.ConfigurationService;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.CommandLines;
@@ -66,6 +69,9 @@ import picocli.CommandLine.Spec;
 public final class ConfigCommand implements Runnable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long WATCH_MILLIS = 500;
+    /** The time that processes need to reconnect to a Redis that has just started. */
+    private static final long RECONNECT_MILLIS = 2_000;
+
     private static final int MAX_CHANGES = 10_000;
 
     private final Map<String, String> environment;
@@ -232,6 +238,28 @@ public final class ConfigCommand implements Runnable {
         })));
     }
 
+    @Command(
+            name = "refill",
+            description = "Refill an empty or outdated Redis with the configuration and engines that the processes"
+                    + " have kept. Requires the default Redis user.")
+    void refill() {
+        Settings settings = CommandSettings.of(spec(), environment);
+        // The files in this directory may have nothing to do with a server that is named explicitly.
+        boolean here = settings.local("redis.url").isEmpty()
+                && settings.local("redis.folder").isEmpty();
+        Optional<Path> copy = Optional.of(ConfigurationOptions.from(settings).copy())
+                .filter(path -> here || settings.local("redis.copy").isPresent());
+        Optional<Path> payloads = Optional.of(PayloadFolder.path(settings))
+                .filter(path -> here || settings.local(PayloadFolder.SETTING).isPresent());
+        StartFailure.unlessEmpty(connect(
+                settings,
+                (vertx, redis) -> vertx.timer(RECONNECT_MILLIS)
+                        .compose(due -> new RedisRefill(vertx, redis, this::print).addFiles(copy, payloads))
+                        .compose(RedisRefill::addProcesses)
+                        .compose(RedisRefill::write)));
+        print("Redis has everything that these copies have");
+    }
+
     private static Future<ChangeResult> change(
             ConfigurationService configuration, Map<String, Optional<String>> changes, Expected expected) {
         OptionalLong version = expected.version == null ? OptionalLong.empty() : OptionalLong.of(expected.version);
@@ -261,9 +289,16 @@ public final class ConfigCommand implements Runnable {
         return call((vertx, configuration) -> action.apply(configuration));
     }
 
-    /** Connects to Redis and waits for an action. If no server runs, one runs for this action only. */
     private <T> T call(BiFunction<Vertx, ConfigurationService, Future<T>> action) {
-        Settings settings = CommandSettings.of(spec(), environment);
+        return connect(
+                CommandSettings.of(spec(), environment),
+                (vertx, redis) -> action.apply(
+                        vertx,
+                        new ConfigurationService(vertx, redis, Clock.SYSTEM, Optional.of(ConfigCommand::review))));
+    }
+
+    /** Connects to Redis and waits for an action. If no server runs, one runs for this action only. */
+    private static <T> T connect(Settings settings, BiFunction<Vertx, RedisLink, Future<T>> action) {
         Optional<RedisAddress> named = RedisAddress.from(settings);
         Path folder = settings.path("redis.folder", Path.of("data", "redis"));
         CommandSettings.requireValid(settings);
@@ -278,10 +313,8 @@ public final class ConfigCommand implements Runnable {
             RedisAddress address =
                     running.orElseGet(() -> RedisAddress.parse(own.orElseThrow().url()));
             RedisLink redis = RedisLink.open(vertx, address, TIMEOUT, connection -> Future.succeededFuture());
-            ConfigurationService configuration =
-                    new ConfigurationService(vertx, redis, Clock.SYSTEM, Optional.of(ConfigCommand::review));
             return redis.connected(TIMEOUT)
-                    .compose(ready -> action.apply(vertx, configuration))
+                    .compose(ready -> action.apply(vertx, redis))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();

@@ -4,7 +4,9 @@ import dev.bourse.classification.model.ScanModel;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.redis.CommandLog;
+import dev.bourse.platform.redis.DurableHash;
 import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -13,13 +15,17 @@ import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import io.vertx.redis.client.impl.types.ErrorType;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +44,14 @@ public final class EngineRegistry {
     private static final String ENGINES = "engines";
     private static final String STATUS = "engines:status";
     /** Makes a complete payload the current version, and deletes the payloads in the remaining keys. */
-    private static final String PUT = CommandLog.APPEND + "redis.call('HSET', KEYS[1], ARGV[1], ARGV[2]) "
+    private static final String PUT = DurableHash.STAMP + CommandLog.APPEND
+            + "stamp('engine:stamps', ARGV[1], ARGV[3], 1) " + "redis.call('HSET', KEYS[1], ARGV[1], ARGV[2]) "
             + "redis.call('PERSIST', KEYS[2]) "
             + "for i = 3, #KEYS do redis.call('UNLINK', KEYS[i]) end";
 
     /** Begins with a deletion, because Redis then runs the whole script even if its memory is full. */
-    private static final String REMOVE = "redis.call('HDEL', KEYS[1], ARGV[1]) "
+    private static final String REMOVE = DurableHash.STAMP + "redis.call('HDEL', KEYS[1], ARGV[1]) "
+            + "stamp('engine:stamps', ARGV[1], ARGV[2], -1) "
             + CommandLog.APPEND
             + "redis.call('HDEL', KEYS[2], ARGV[1]) "
             + "for i = 3, #KEYS do redis.call('UNLINK', KEYS[i]) end";
@@ -97,6 +105,51 @@ public final class EngineRegistry {
         });
     }
 
+    /** Like {@link #list}, but fails if Redis has lost engines that a running process has. */
+    private Future<Map<String, RegistryEntry>> listForChange() {
+        return RETRY.call(vertx, EngineRegistry::isTemporary, () -> DurableHash.ENGINES.changeBlocker(vertx, redis))
+                .compose(blocker ->
+                        blocker.isPresent() ? Future.failedFuture(new IllegalStateException(blocker.get())) : list());
+    }
+
+    /** The time of a change, which is later than the entry that it replaces even if clocks differ. */
+    private static String stamp(Optional<RegistryEntry> before) {
+        return String.valueOf(
+                Math.max(Clock.SYSTEM.millis(), before.map(RegistryEntry::time).orElse(0L) + 1));
+    }
+
+    /** The versions whose payloads lack a chunk in Redis. */
+    Future<List<EngineVersion>> incomplete(List<EngineVersion> versions) {
+        return Future.all(versions.stream()
+                        .map(version -> redis.send(Request.cmd(Command.HLEN, key(version))))
+                        .toList())
+                .map(chunks -> IntStream.range(0, versions.size())
+                        .filter(i -> chunks.<Response>resultAt(i).toLong() * CHUNK_BYTES
+                                < versions.get(i).bytes())
+                        .mapToObj(versions::get)
+                        .toList());
+    }
+
+    /** Stores a lost payload. It becomes visible only if it is complete and has the version's checksum. */
+    Future<?> repair(EngineVersion version, Source payload) {
+        String staging = DurableHash.ENGINES.copies().lists() + ':' + UUID.randomUUID();
+        MessageDigest digest = PayloadFolder.digest();
+        Future<Void> staged = Future.succeededFuture();
+        for (long next = 0; next < version.bytes(); next += CHUNK_BYTES) {
+            long offset = next;
+            staged = staged.compose(before -> payload.read(offset)).compose(chunk -> {
+                digest.update(chunk.getBytes());
+                return store(staging, String.valueOf(offset / CHUNK_BYTES), chunk, /* isUsed= */ false);
+            });
+        }
+        return staged.compose(all -> HexFormat.of().formatHex(digest.digest()).equals(version.sha256())
+                        ? run(
+                                "redis.call('RENAME', KEYS[1], KEYS[2]) redis.call('PERSIST', KEYS[2])",
+                                List.of(staging, key(version)))
+                        : Future.failedFuture("the local copy is corrupt"))
+                .eventually(() -> redis.send(Request.cmd(Command.UNLINK, staging)));
+    }
+
     /**
      * Stores a new version. Until it is complete, nothing changes. The version before it stays, because partitions use
      * it for some time. Older ones are deleted. If the current version was refused, the one before it stays instead.
@@ -105,7 +158,8 @@ public final class EngineRegistry {
      * @param progress receives the number of stored bytes
      */
     public Future<RegistryEntry> put(EngineVersion version, Source payload, long time, LongConsumer progress) {
-        return list().compose(entries -> upload(version, payload, 0, isUsed(entries, version), progress))
+        return listForChange()
+                .compose(entries -> upload(version, payload, 0, isUsed(entries, version), progress))
                 .compose(uploaded -> list())
                 .compose(entries -> reports()
                         .compose(reports -> setCurrent(
@@ -133,10 +187,12 @@ public final class EngineRegistry {
 
     /** Reloads the current version, which ends a suspension. Returns whether the engine exists. */
     public Future<Boolean> resume(String engine, long time) {
-        return list().compose(entries -> Optional.ofNullable(entries.get(engine))
-                .map(entry -> setCurrent(entry.current().activatedAt(time), Optional.of(entry), "", entry.time())
-                        .map(true))
-                .orElse(Future.succeededFuture(false)));
+        return listForChange()
+                .compose(entries -> Optional.ofNullable(entries.get(engine))
+                        .map(entry -> setCurrent(
+                                        entry.current().activatedAt(time), Optional.of(entry), "", entry.time())
+                                .map(true))
+                        .orElse(Future.succeededFuture(false)));
     }
 
     /** Makes a complete payload the current version. */
@@ -158,7 +214,7 @@ public final class EngineRegistry {
                 .forEach(keys::add);
         RegistryEntry entry = new RegistryEntry(version, previous, time);
         return audit(CommandLog.Change.PUT_ENGINE, version.engine(), before, Optional.of(entry))
-                .compose(audit -> run(PUT, keys, version.engine(), entry.json().encode(), audit))
+                .compose(audit -> run(PUT, keys, version.engine(), entry.json().encode(), stamp(before), audit))
                 .map(entry);
     }
 
@@ -175,7 +231,7 @@ public final class EngineRegistry {
                 .orElseGet(JsonObject::new);
     }
 
-    private static Stream<EngineVersion> versions(RegistryEntry entry) {
+    static Stream<EngineVersion> versions(RegistryEntry entry) {
         return Stream.concat(Stream.of(entry.current()), entry.previous().stream());
     }
 
@@ -231,7 +287,7 @@ public final class EngineRegistry {
 
     /** Removes an engine and its payloads. Returns whether there was one. */
     public Future<Boolean> remove(String engine) {
-        return list().compose(entries -> {
+        return listForChange().compose(entries -> {
             RegistryEntry entry = entries.get(engine);
             if (entry == null) {
                 return Future.succeededFuture(false);
@@ -239,7 +295,7 @@ public final class EngineRegistry {
             List<String> keys = new ArrayList<>(List.of(ENGINES, STATUS, key(entry.current())));
             entry.previous().ifPresent(old -> keys.add(key(old)));
             return audit(CommandLog.Change.REMOVE_ENGINE, engine, Optional.of(entry), Optional.empty())
-                    .compose(audit -> run(REMOVE, keys, engine, audit))
+                    .compose(audit -> run(REMOVE, keys, engine, stamp(Optional.of(entry)), audit))
                     .map(true);
         });
     }
@@ -300,7 +356,7 @@ public final class EngineRegistry {
         return !(failure instanceof ErrorType error) || error.is("READONLY") || error.is("LOADING");
     }
 
-    private static String key(EngineVersion version) {
+    static String key(EngineVersion version) {
         return "engine:" + version.engine() + ':' + version.sha256();
     }
 }

@@ -1,13 +1,15 @@
 package dev.bourse.classification.registry;
 
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -16,10 +18,11 @@ import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
@@ -29,12 +32,18 @@ import java.util.stream.Stream;
  * threads.
  */
 public final class PayloadFolder {
+    /** The setting that names the directory. */
+    public static final String SETTING = "classification.payload-folder";
+
     static final String SUFFIX = ".payload";
     private static final String LIST = "engines.json";
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final Vertx vertx;
     private final Path folder;
+    private final Map<Path, Download> downloads = new ConcurrentHashMap<>();
+
+    private record Download(Promise<Path> file, List<IntConsumer> listeners) {}
 
     /** @param folder created when the first payload comes */
     public PayloadFolder(Vertx vertx, Path folder) {
@@ -50,35 +59,47 @@ public final class PayloadFolder {
     public Future<Path> get(EngineVersion version, EngineRegistry registry, IntConsumer progress) {
         Path file = file(version);
         return vertx.executeBlocking(() -> isIntact(file, version), false)
-                .compose(intact -> intact ? Future.succeededFuture(file) : download(version, registry, progress));
+                .compose(intact -> intact ? Future.succeededFuture(file) : downloadOnce(version, registry, progress));
     }
 
-    /** Stores the list of engines for a start without Redis. */
-    public Future<Void> storeList(Map<String, RegistryEntry> entries) {
-        JsonObject list = new JsonObject();
-        entries.forEach((id, entry) -> list.put(id, entry.json()));
-        return vertx.executeBlocking(
-                () -> {
-                    PrivateFiles.replace(PrivateFiles.folder(folder).resolve(LIST), list.encodePrettily());
-                    return null;
-                },
-                false);
+    /** Reads the directory's setting. */
+    public static Path path(Settings settings) {
+        return settings.path(SETTING, Path.of("data", "engines"));
     }
 
-    /** The list that {@link #storeList} stored last, if there is one. */
-    public Future<Optional<Map<String, RegistryEntry>>> lastList() {
+    /** The file with the local copy of the registry. */
+    Path list() {
+        return folder.resolve(LIST);
+    }
+
+    /** Whether this machine has a payload. Blocks. */
+    boolean has(EngineVersion version) {
+        return Files.exists(file(version));
+    }
+
+    /** Reads one chunk of a local payload. */
+    Future<Buffer> chunk(EngineVersion version, long offset) {
         return vertx.executeBlocking(
                 () -> {
-                    Path file = folder.resolve(LIST);
-                    if (!Files.exists(file)) {
-                        return Optional.empty();
+                    try (InputStream in = Files.newInputStream(file(version))) {
+                        in.skipNBytes(offset);
+                        return Buffer.buffer(in.readNBytes(EngineRegistry.CHUNK_BYTES));
                     }
-                    Map<String, RegistryEntry> entries = new TreeMap<>();
-                    JsonObject list = new JsonObject(Files.readString(file));
-                    list.fieldNames().forEach(id -> entries.put(id, RegistryEntry.of(list.getJsonObject(id))));
-                    return Optional.of(entries);
                 },
                 false);
+    }
+
+    /** Concurrent requests for a payload share one download. */
+    private Future<Path> downloadOnce(EngineVersion version, EngineRegistry registry, IntConsumer progress) {
+        Download created = new Download(Promise.promise(), new CopyOnWriteArrayList<>(List.of(progress)));
+        Download running = downloads.putIfAbsent(file(version), created);
+        if (running != null) {
+            running.listeners.add(progress);
+            return running.file.future();
+        }
+        return download(version, registry, percent -> created.listeners.forEach(each -> each.accept(percent)))
+                .onComplete(ended -> downloads.remove(file(version)))
+                .onComplete(created.file);
     }
 
     private Path file(EngineVersion version) {
@@ -126,7 +147,7 @@ public final class PayloadFolder {
             throw new IllegalArgumentException("the payload of " + version + " is corrupt in Redis: its SHA-256 is "
                     + found + ", expected " + version.sha256() + ". Deploy it again");
         }
-        return AtomicFiles.rename(part, file(version));
+        return AtomicFiles.renameDurably(part, file(version));
     }
 
     /** Deletes the payloads of all other versions. A process that has one in memory can keep using it. */
@@ -151,13 +172,19 @@ public final class PayloadFolder {
     /** The checksum of a file in hexadecimal digits. Blocks. */
     public static String sha256(Path file) throws IOException {
         try (FileChannel in = FileChannel.open(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = digest();
             ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
             while (in.read(buffer) >= 0) {
                 digest.update(buffer.flip());
                 buffer.clear();
             }
             return HexFormat.of().formatHex(digest.digest());
+        }
+    }
+
+    static MessageDigest digest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every JVM has SHA-256", impossible);
         }

@@ -1,10 +1,13 @@
 package dev.bourse.classification.registry;
 
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.platform.redis.merge.StampedValues;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * An engine in the registry.
@@ -25,6 +28,22 @@ public record RegistryEntry(EngineVersion current, Optional<EngineVersion> previ
                 version(json),
                 Optional.ofNullable(json.getJsonObject("previous")).map(RegistryEntry::version),
                 json.getLong("time"));
+    }
+
+    /** Parses the registry's entries, by engine ID. */
+    static Map<String, RegistryEntry> all(StampedValues registry) {
+        Map<String, RegistryEntry> entries = new TreeMap<>();
+        registry.values().forEach((id, entry) -> entries.put(id, of(new JsonObject(entry))));
+        return entries;
+    }
+
+    /** The current and previous versions of all engines. */
+    static List<EngineVersion> versions(StampedValues registry) {
+        return all(registry).values().stream().flatMap(EngineRegistry::versions).toList();
+    }
+
+    static boolean isCurrent(StampedValues registry, EngineVersion version) {
+        return all(registry).values().stream().anyMatch(entry -> entry.current.equals(version));
     }
 
     private static JsonObject json(EngineVersion version) {

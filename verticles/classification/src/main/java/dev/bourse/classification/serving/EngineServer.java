@@ -52,6 +52,9 @@ public final class EngineServer implements PartitionOwner {
      */
     private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(EngineCalls.TIMEOUT_MILLIS / 2);
 
+    /** An unchanged status is written again after this time, in case Redis has lost it. */
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final long MAX_TICK_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final int THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
 
@@ -86,6 +89,7 @@ public final class EngineServer implements PartitionOwner {
         private volatile long blockingNanos = Long.MAX_VALUE;
 
         private volatile String reported = "";
+        private long reportedNanos;
 
         Served(EngineMonitor.Watched watched, long usedNanos) {
             this.usedNanos = usedNanos;
@@ -343,7 +347,8 @@ public final class EngineServer implements PartitionOwner {
 
     private void report(EngineVersion version, Served served) {
         String status = describe(version, served);
-        if (!status.equals(served.reported)) {
+        if (!status.equals(served.reported) || tickNanos - served.reportedNanos > REPORT_NANOS) {
+            served.reportedNanos = tickNanos;
             served.reported = status;
             registry.report(version, status).onFailure(failure -> {
                 served.reported = "";

@@ -78,7 +78,7 @@ class EngineRegistryIT {
                 .get(third.version, registry, done -> {})
                 .await();
         assertThat(Files.readAllBytes(file)).isEqualTo(third.bytes);
-        assertThat(keys()).containsExactlyInAnyOrder("engines", second.key(), third.key());
+        assertThat(keys()).containsExactlyInAnyOrder("engines", "engine:stamps", second.key(), third.key());
     }
 
     @Test
@@ -162,7 +162,7 @@ class EngineRegistryIT {
                 .hasMessageEndingWith("Raise maxmemory or remove an engine. Nothing was changed");
 
         assertThat(current()).isEqualTo(first.version);
-        assertThat(keys()).containsExactlyInAnyOrder("engines", first.key());
+        assertThat(keys()).containsExactlyInAnyOrder("engines", "engine:stamps", first.key());
 
         redis.send(Request.cmd(Command.CONFIG, "SET", "maxmemory", "1mb")).await();
         assertThat(registry.remove("trend").await())

@@ -20,6 +20,11 @@ public interface CheckedStore {
     record State(long id, long progress, Timelines timelines, long output) {
         /** A store that is created on its first use. */
         public static final State ABSENT = new State(0, 0, Timelines.NONE, 0);
+
+        /** Whether the store has never passed a check. */
+        public boolean isNew() {
+            return timelines.all().isEmpty();
+        }
     }
 
     /** The kind under which the journal records this store. */
@@ -36,6 +41,11 @@ public interface CheckedStore {
 
     /** Stores the position of the exchange, unless another process has stored other timelines since it was read. */
     Future<?> save(State found, Timelines timelines, long output);
+
+    /** Gives a new store the ID of the lost one, if it has been refilled with that store's content. */
+    default Future<?> inherit(long id) {
+        return Future.succeededFuture();
+    }
 
     /**
      * Adapts the store's content to an exchange with a different history. It can be called again after a failure, and

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.restore;
 
+import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.audit.AuditEntry;
 import dev.bourse.gateway.port.CheckedStore;
@@ -82,7 +83,7 @@ public record Mismatch(String finding, String cure, String code) {
         return new Mismatch(
                 store.name() + state + ", but the exchange expects ID " + Timelines.name(expected)
                         + ". It was deleted or replaced",
-                PUT_BACK,
+                cure(store),
                 code(store.kind(), found.id(), expected));
     }
 
@@ -91,8 +92,12 @@ public record Mismatch(String finding, String cure, String code) {
         return new Mismatch(
                 "%s ends at %s %d, but the exchange has seen %d, so it is an old copy"
                         .formatted(store.name(), store.unit(), found.progress(), expected),
-                PUT_BACK,
+                cure(store),
                 code(store.kind(), found.id(), "behind", expected));
+    }
+
+    private static String cure(CheckedStore store) {
+        return PUT_BACK + (store.kind() == Store.CONFIGURATION ? ", or run ./bourse config refill" : "");
     }
 
     private static String code(Object... facts) {

@@ -169,7 +169,13 @@ public final class StoreChecks {
                 // Another gateway may be ahead of this one.
                 Future<?> current =
                         found.output() > exchange.model().applied() ? exchange.synchronise() : Future.succeededFuture();
-                return current.compose(reached -> mismatch(found)).compose(mismatch -> settle(found, mismatch));
+                return current.compose(reached -> mismatch(found))
+                        .compose(mismatch ->
+                                // A new store may have inherited an ID meanwhile, and its progress is then still
+                                // unchecked.
+                                (found.isNew() ? store.read() : Future.succeededFuture(found))
+                                        .compose(again ->
+                                                again.id() == found.id() ? settle(found, mismatch) : check(exact)));
             });
         }
 
@@ -182,10 +188,15 @@ public final class StoreChecks {
             }
             return declare(found, /* replace= */ false).compose(outcome -> {
                 RejectReason reason = outcome.rejection().orElse(null);
+                Future<?> inherited = reason == RejectReason.OTHER_STORE && found.isNew()
+                        ? store.inherit(outcome.allowed())
+                        : Future.succeededFuture();
                 // Between the reading and the command, another process may have created the store or added to it.
                 return reason == null
                         ? Future.succeededFuture(Optional.empty())
-                        : store.read().map(again -> explain(again, reason, outcome.allowed()));
+                        : inherited
+                                .compose(done -> store.read())
+                                .map(again -> explain(again, reason, outcome.allowed()));
             });
         }
 

@@ -1,8 +1,10 @@
 package dev.bourse.standalone.servers;
 
 import dev.bourse.classification.python.PythonOptions;
+import dev.bourse.classification.registry.PayloadFolder;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.store.ConfigurationOptions;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
@@ -18,6 +20,7 @@ import java.util.Optional;
 public final class ServersGroup implements Group {
     private volatile Optional<EmbeddedRedis> redis = Optional.empty();
     private volatile Optional<EmbeddedPostgres> postgres = Optional.empty();
+    private volatile Optional<AutomaticRefill> refill = Optional.empty();
 
     @Override
     public String name() {
@@ -40,6 +43,10 @@ public final class ServersGroup implements Group {
             own.settings().forEach((key, url) -> provide(settings, key, url));
             postgres = Optional.of(own);
         }
+        ConfigurationOptions shared = ConfigurationOptions.from(settings);
+        refill = shared.redis()
+                .map(address -> new AutomaticRefill(address, shared.copy(), PayloadFolder.path(settings)));
+        refill.ifPresent(AutomaticRefill::runOnce);
     }
 
     @Override
@@ -66,6 +73,7 @@ public final class ServersGroup implements Group {
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
+        refill.ifPresent(AutomaticRefill::repeat);
         return node.vertx()
                 .executeBlocking(() -> postgres.map(own -> own.start().keepRunning()), false);
     }
@@ -73,6 +81,7 @@ public final class ServersGroup implements Group {
     /** The servers end only now, because the other groups use them while they stop. */
     @Override
     public void release() {
+        refill.ifPresent(AutomaticRefill::close);
         postgres.ifPresent(EmbeddedPostgres::close);
         redis.ifPresent(EmbeddedRedis::close);
     }

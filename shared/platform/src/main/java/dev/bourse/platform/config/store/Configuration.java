@@ -1,5 +1,6 @@
 package dev.bourse.platform.config.store;
 
+import dev.bourse.platform.redis.merge.StampedValues;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,5 +17,9 @@ public record Configuration(long version, Map<String, String> values) {
 
     public Configuration {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
+    }
+
+    static Configuration of(StampedValues content) {
+        return new Configuration(content.version(), content.values());
     }
 }

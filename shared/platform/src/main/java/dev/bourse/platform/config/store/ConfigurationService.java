@@ -8,6 +8,7 @@ import dev.bourse.platform.config.store.ChangeResult.Changed;
 import dev.bourse.platform.config.store.ChangeResult.Conflict;
 import dev.bourse.platform.config.store.ChangeResult.Refused;
 import dev.bourse.platform.redis.CommandLog;
+import dev.bourse.platform.redis.DurableHash;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -32,6 +33,7 @@ import java.util.TreeSet;
 public final class ConfigurationService {
     private static final int MAX_TRIES = 100;
 
+    private final Vertx vertx;
     private final RedisLink redis;
     private final ConfigurationStore store;
     private final Reviews reviews;
@@ -46,6 +48,7 @@ public final class ConfigurationService {
 
     /** @param local checks the values that no running process reads. If it is empty, they are refused */
     public ConfigurationService(Vertx vertx, RedisLink redis, Clock clock, Optional<LocalReview> local) {
+        this.vertx = vertx;
         this.redis = redis;
         this.store = new ConfigurationStore(redis);
         this.reviews = new Reviews(vertx, redis);
@@ -114,7 +117,11 @@ public final class ConfigurationService {
         Map<String, Optional<String>> allowed = new TreeMap<>(changes);
         List<String> faults = removeFaulty(allowed);
         return faults.isEmpty()
-                ? change(allowed, author, expected, MAX_TRIES)
+                ? DurableHash.CONFIGURATION
+                        .changeBlocker(vertx, redis)
+                        .compose(blocker -> blocker.isPresent()
+                                ? Future.succeededFuture(new Refused(List.of(blocker.get())))
+                                : change(allowed, author, expected, MAX_TRIES))
                 : store.read()
                         .compose(current -> review(current, with(current, allowed)))
                         .map(review -> {

@@ -2,6 +2,7 @@ package dev.bourse.platform.config.store;
 
 import dev.bourse.platform.config.store.ConfigurationChange.Value;
 import dev.bourse.platform.redis.CommandLog;
+import dev.bourse.platform.redis.DurableHash;
 import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
 import io.vertx.redis.client.Command;
@@ -9,13 +10,10 @@ import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The keys in Redis. The hash {@code configuration} has the values, {@code configuration:version} counts the changes,
@@ -30,16 +28,24 @@ final class ConfigurationStore {
     private static final String HISTORY = "configuration:history";
 
     /**
-     * Arguments: the expected version, time, author, and for each change its key, 1 to set or 0 to remove, its value.
-     * The last one is that of {@link CommandLog#APPEND}.
+     * Arguments: the expected version, time, author, time in milliseconds, and for each change its key, 1 to set or 0
+     * to remove, its value. The last one is that of {@link CommandLog#APPEND}.
      */
-    private static final String CHANGE = """
-        local version = tonumber(redis.call('GET', KEYS[1]) or '0')
+    private static final String CHANGE = DurableHash.STAMP + """
+        local stamped = tonumber(redis.call('HGET', KEYS[2], '@@version') or '0')
+        local version = math.max(stamped, tonumber(redis.call('GET', KEYS[1]) or '0'))
         if version ~= tonumber(ARGV[1]) then return {0, version} end
         """ + CommandLog.APPEND + """
-        version = version + 1
+        if version > stamped and #redis.call('HGETALL', KEYS[2]) > 0 then
+          redis.call('HSET', KEYS[2], '@@unstamped', version)
+        end
+        -- The history is ahead if the other keys were lost, and it rejects a reused version.
+        local last = redis.call('XREVRANGE', KEYS[3], '+', '-', 'COUNT', 1)[1]
+        version = math.max(version, last and tonumber(string.match(last[1], '%d+')) or 0) + 1
+        redis.call('HSET', KEYS[2], '@@version', version)
         local entry = {'time', ARGV[2], 'author', ARGV[3]}
-        for i = 4, #ARGV - 1, 3 do
+        for i = 5, #ARGV - 1, 3 do
+          stamp(KEYS[2], ARGV[i], ARGV[4], ARGV[i + 1] == '1' and 1 or -1)
           local old = redis.call('HGET', KEYS[2], ARGV[i])
           table.insert(entry, 'key')
           table.insert(entry, ARGV[i])
@@ -68,34 +74,7 @@ final class ConfigurationStore {
     }
 
     Future<Configuration> read() {
-        return read(redis::send);
-    }
-
-    /**
-     * Reads with a connection that is not in use yet. It needs no script, since a user who may run scripts can block
-     * Redis. If the version is the same before and after, the values belong to it.
-     */
-    static Future<Configuration> read(Function<Request, Future<@Nullable Response>> sender) {
-        Future<Long> before = version(sender);
-        Future<@Nullable Response> fields =
-                sender.apply(Request.cmd(Command.HGETALL).arg(VALUES));
-        Future<Long> after = version(sender);
-        return Future.all(before, fields, after)
-                .compose(all -> before.result().equals(after.result())
-                        ? Future.succeededFuture(new Configuration(after.result(), values(fields.result())))
-                        : read(sender));
-    }
-
-    private static Future<Long> version(Function<Request, Future<@Nullable Response>> sender) {
-        return sender.apply(Request.cmd(Command.GET).arg(VERSION)).map(answer -> answer == null ? 0 : answer.toLong());
-    }
-
-    private static Map<String, String> values(@Nullable Response hash) {
-        Map<String, String> values = new LinkedHashMap<>();
-        if (hash != null && hash.size() > 0) {
-            hash.getKeys().forEach(key -> values.put(key, hash.get(key).toString()));
-        }
-        return values;
+        return DurableHash.CONFIGURATION.read(redis::send).map(Configuration::of);
     }
 
     /**
@@ -115,7 +94,8 @@ final class ConfigurationStore {
                 .arg(HISTORY)
                 .arg(expected)
                 .arg(time.toString())
-                .arg(author);
+                .arg(author)
+                .arg(time.toEpochMilli());
         changes.forEach(
                 (key, value) -> request.arg(key).arg(value.isPresent() ? 1 : 0).arg(value.orElse("")));
         return redis.send(request.arg(audit)).map(answer -> {

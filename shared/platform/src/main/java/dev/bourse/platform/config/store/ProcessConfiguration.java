@@ -1,12 +1,18 @@
 package dev.bourse.platform.config.store;
 
+import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.platform.config.LiveSettings;
 import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.SettingsReview;
 import dev.bourse.platform.config.SharedSettings;
+import dev.bourse.platform.redis.DurableHash;
+import dev.bourse.platform.redis.LocalCopy;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.redis.merge.StampedValues;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -44,12 +50,16 @@ public final class ProcessConfiguration {
 
     private static final int TURNS = 40;
 
+    /** Redis is also polled, because it announces neither a flush nor a restore. */
+    private static final long POLL_MILLIS = 1_000;
+
     private final Vertx vertx;
     /** All changes are applied here, one after the other. */
     private final Context context;
 
     private final RedisAddress address;
-    private final ConfigurationCopy copy;
+    private final LocalCopy copy;
+    private final RedisLink copyRequests;
     private final RedisLink redis;
     private final CompletableFuture<Configuration> start = new CompletableFuture<>();
     private volatile Configuration newest = Configuration.EMPTY;
@@ -57,20 +67,36 @@ public final class ProcessConfiguration {
     private volatile Consumer<Configuration> follower = configuration -> {};
     private volatile Optional<RedisLink> messages = Optional.empty();
     private volatile String source;
+    private volatile boolean following;
+    private volatile boolean leaving;
+
+    /** What the cluster's mirror added at startup. It is untrusted, so it is never saved or used for a refill. */
+    private StampedValues borrowed = StampedValues.EMPTY;
+
+    private long borrowedMillis;
 
     private ProcessConfiguration(RedisAddress address, Path copy) {
         this.vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1));
         this.context = vertx.getOrCreateContext();
         this.address = address;
-        this.copy = new ConfigurationCopy(copy);
+        this.copy = new LocalCopy(DurableHash.CONFIGURATION, copy);
         this.source = "Redis at " + address;
         // Each new connection reads the configuration, because changes may have been missed before.
         this.redis = RedisLink.open(
                 vertx,
                 address,
                 TIMEOUT,
-                connection -> ConfigurationStore.read(connection::send).onSuccess(this::received));
+                connection -> DurableHash.CONFIGURATION.read(connection::send).onSuccess(this::received));
+        this.copyRequests = DurableHash.CONFIGURATION.copies().subscribe(vertx, address, this::offerCopy);
+        vertx.setPeriodic(POLL_MILLIS, due -> refresh());
         await(TURNS);
+    }
+
+    private void offerCopy(JsonObject request) {
+        redis.connected(TIMEOUT)
+                .compose(connected ->
+                        DurableHash.CONFIGURATION.copies().respond(redis, request, DurableHash.encode(copy.content())))
+                .onFailure(failure -> LOG.warn("cannot send the configuration copy to Redis: {}", failure.toString()));
     }
 
     private void await(int turns) {
@@ -104,6 +130,46 @@ public final class ProcessConfiguration {
         return applied.version();
     }
 
+    /** Exports the version, and the state of Redis. */
+    public void measure(Telemetry telemetry) {
+        telemetry.gauge("configuration.version", "Version of the shared configuration in use", this::version);
+        telemetry.gauge(
+                "redis.connected", "1 if this process is connected to Redis", () -> redis.isConnected() ? 1 : 0);
+        copy.measure(telemetry);
+    }
+
+    /**
+     * Publishes this process's copy to the cluster from now on. Call it before {@link #follow}.
+     *
+     * @return the configuration to start with instead, if other members know changes that this process could not read
+     */
+    public Future<Optional<Configuration>> join(Vertx member, HazelcastInstance hazelcast) {
+        boolean needed = !redis.isConnected() || copy.content().version() == 0;
+        Context caller = member.getOrCreateContext();
+        return new ConfigurationMirror(member, hazelcast, copy, () -> leaving)
+                .start(needed)
+                .compose(mirrored -> Future.fromCompletionStage(
+                        context.executeBlocking(() -> borrow(mirrored)).toCompletionStage(), caller));
+    }
+
+    /** Stops publishing, before the member shuts down. */
+    public void leave() {
+        leaving = true;
+    }
+
+    private Optional<Configuration> borrow(StampedValues mirrored) {
+        if (copy.content().covers(mirrored)) {
+            return Optional.empty();
+        }
+        borrowed = mirrored;
+        borrowedMillis = Clock.SYSTEM.millis();
+        newest = Configuration.of(borrowed.merge(copy.content()));
+        applied = newest;
+        LOG.warn(
+                "starting with configuration version {} from the cluster, because Redis did not provide it", version());
+        return Optional.of(applied);
+    }
+
     /**
      * Applies all further changes to the running process.
      *
@@ -112,6 +178,7 @@ public final class ProcessConfiguration {
      */
     public void follow(LiveSettings live, String process, Consumer<Settings> check) {
         follower = configuration -> apply(configuration, live, check);
+        following = true;
         context.executeBlocking(() -> {
             logRefused(applied, applied.values().keySet());
             follower.accept(newest);
@@ -128,6 +195,7 @@ public final class ProcessConfiguration {
         // Use a separate promise, because a future that belongs to a closed event loop never completes.
         return Future.future(closed -> messages.map(RedisLink::close)
                 .orElse(Future.succeededFuture())
+                .eventually(copyRequests::close)
                 .eventually(redis::close)
                 .onComplete(disconnected -> vertx.close().onComplete(closed)));
     }
@@ -148,34 +216,44 @@ public final class ProcessConfiguration {
         } else {
             JsonObject request = new JsonObject(message.get(2).toString());
             context.executeBlocking(() -> live.review(Reviews.configuration(request), Reviews.changed(request), check))
-                    .compose(review -> redis.batch(Reviews.answer(request, process, review)))
+                    .compose(review -> Reviews.respond(redis, request, process, review))
                     .onFailure(failed -> LOG.warn("cannot respond to a configuration review", failed));
         }
     }
 
     /** If it fails, the connection is replaced, and the new one reads the configuration. */
     private void refresh() {
-        new ConfigurationStore(redis).read().onSuccess(this::received);
+        DurableHash.CONFIGURATION.read(redis::send).onSuccess(this::received);
     }
 
-    private void received(Configuration configuration) {
+    private void received(StampedValues stored) {
         context.executeBlocking(() -> {
-            if (!configuration.equals(newest) || !start.isDone()) {
-                newest = configuration;
-                copy.write(configuration);
+            if (stored.covers(borrowed) || stored.lastChange() > borrowedMillis) {
+                borrowed = StampedValues.EMPTY;
             }
+            StampedValues known = borrowed.merge(copy.update(stored));
+            Configuration before = newest;
+            newest = Configuration.of(known);
             if (!start.isDone()) {
-                applied = configuration;
-                start.complete(configuration);
+                if (!known.equals(stored)) {
+                    source = copy.file() + ", because Redis at " + address + " is empty or outdated";
+                }
+                applied = newest;
+                start.complete(newest);
             }
-            follower.accept(configuration);
+            if (!newest.equals(before)) {
+                follower.accept(newest);
+            }
+            if (following) {
+                copy.report(!known.equals(stored), known.differences(stored));
+            }
             return true;
         });
     }
 
     private void useCopy() {
         if (!start.isDone()) {
-            Configuration last = copy.read().orElse(Configuration.EMPTY);
+            Configuration last = Configuration.of(copy.content());
             source = last.version() > 0
                     ? copy.file() + ", because Redis at " + address + " is not responding"
                     : "local settings only, because Redis at " + address + " is not responding and there is no copy in "

@@ -31,11 +31,15 @@ public final class MarketCopy {
     private static final long INTERVAL_MILLIS = 1_000;
     private static final int MAX_AT_ONCE = 1_000;
 
+    /** Everything is rewritten after this many intervals, because a flush does not close the connection. */
+    private static final int REWRITE_INTERVALS = 300;
+
     private final ExchangeService exchange;
     private final RedisLink redis;
     private final Map<String, Copied> copied = new HashMap<>();
     private long applied = -1;
     private long connections;
+    private long intervals;
     private boolean writing;
 
     /** The properties of an instrument that can change. */
@@ -76,7 +80,7 @@ public final class MarketCopy {
         if (writing || !redis.isConnected() || !exchange.isCurrent()) {
             return;
         }
-        if (connections != redis.connections()) {
+        if (++intervals % REWRITE_INTERVALS == 0 || connections != redis.connections()) {
             connections = redis.connections();
             copied.clear();
             applied = -1;

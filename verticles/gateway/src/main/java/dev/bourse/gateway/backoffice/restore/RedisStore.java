@@ -4,6 +4,7 @@ import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.port.CheckedStore;
 import dev.bourse.market.snapshot.DataVersion;
+import dev.bourse.platform.redis.DurableHash;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
@@ -70,6 +71,14 @@ public final class RedisStore implements CheckedStore {
     @Override
     public Future<?> save(State found, Timelines timelines, long output) {
         return redis.send(Request.cmd(Command.SET, KEY, text(found.id(), timelines, output), "XX"));
+    }
+
+    @Override
+    public Future<?> inherit(long id) {
+        return redis.send(Request.cmd(Command.GET, DurableHash.REFILLED))
+                .compose(refilled -> refilled == null
+                        ? Future.succeededFuture()
+                        : redis.send(Request.cmd(Command.SET, KEY, text(id, Timelines.NONE, 0), "XX")));
     }
 
     private static String text(long id, Timelines timelines, long output) {
