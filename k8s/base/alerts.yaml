@@ -96,12 +96,43 @@ spec:
         - alert: BourseFeedSilent
           expr: |-
             sum by (namespace) (rate(bourse_data_ticks_total[5m])) == 0
+              and max by (namespace) (bourse_data_market_open) == 1
           for: 5m
           labels:
             severity: warning
           annotations:
             summary: "no ticks from any feed for five minutes"
-            description: This is normal outside trading hours. Otherwise, check the vendor connection and the state group.
+            description: The market is open according to the calendar setting. Check the feeds and the state group.
+        - alert: BourseVendorSilent
+          expr: |-
+            min by (namespace, feed, vendor) (bourse_feed_silent_seconds) > 3 * (
+              max by (namespace, feed, vendor) (bourse_feed_interval_seconds > 0)
+                or clamp_min(max by (namespace, feed, vendor) (max_over_time(bourse_feed_interval_seconds[7d])), 60)
+            )
+          for: 0m
+          labels:
+            severity: critical
+          annotations:
+            summary: "vendor {{ $labels.vendor }} has sent nothing for {{ $value | humanizeDuration }} of trading time"
+            description: Its instruments get no signals. Check the vendor's connection and rejected records. If the market is closed, correct the calendar setting. See docs/operate/operations.md#silent-vendors.
+        - alert: BourseRedisUnreachable
+          expr: |-
+            count by (namespace) (bourse_redis_connected == 0)
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $value }} processes cannot reach Redis"
+            description: Signals and trading continue, but settings and engines cannot be changed, and the cache is stale. Check Redis, the network and the bourse-redis secret.
+        - alert: BourseRedisOutdated
+          expr: |-
+            max by (namespace, content) (bourse_redis_outdated) == 1
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "Redis is empty or outdated, and lacks the latest {{ $labels.content }}"
+            description: Processes are running from their local copies. Run './bourse config refill' as the default Redis user. See docs/operate/configuration.md#refilling-redis.
         - alert: BourseTicksDropped
           expr: |-
             sum by (namespace) (rate(bourse_data_shed_total[5m]) + rate(bourse_data_conflated_total[5m])) > 0

@@ -5,8 +5,11 @@ import dev.bourse.data.feed.ConfiguredFeeds;
 import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.Feeds;
+import dev.bourse.data.silence.Silence;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.replay.LogFolder;
+import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
@@ -63,6 +66,7 @@ public final class DataGroup implements Group {
 
     @Override
     public void check(Settings settings) {
+        CalendarOptions.from(settings);
         DataOptions.from(settings, own.apply(settings));
     }
 
@@ -70,6 +74,12 @@ public final class DataGroup implements Group {
     public Future<?> deploy(Node node, Settings settings) {
         DataOptions options = DataOptions.from(settings, own.apply(settings)).with(batches);
         DataVerticle verticle = new DataVerticle(node, options);
+        TradingCalendar calendar = CalendarOptions.from(settings).calendar();
+        node.telemetry()
+                .gauge(
+                        "data.market.open",
+                        "1 while the calendar is in continuous trading",
+                        () -> Silence.isOpen(calendar, node.clock().millis()) ? 1 : 0);
         LogFolder folder = new LogFolder(node.vertx(), settings);
         boolean ofExchange = options.feeds().stream().anyMatch(ExchangeFeed.class::isInstance);
         Future<?> ready = (ofExchange && node.logs().ticks().keeps()) || recording.succeeded()

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
@@ -53,6 +54,11 @@ public final class Tokens implements BiPredicate<String, String> {
     /** The vendor with this token. */
     public Optional<String> vendor(String token) {
         return byVendor.keySet().stream().filter(vendor -> test(vendor, token)).min(Comparator.naturalOrder());
+    }
+
+    /** The vendors that have a token. */
+    public Set<String> vendors() {
+        return Set.copyOf(byVendor.keySet());
     }
 
     /** Whether no vendor needs a token. */

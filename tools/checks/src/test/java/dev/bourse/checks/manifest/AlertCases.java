@@ -42,7 +42,7 @@ final class AlertCases {
 
     /** The alerts that have a case, in their order. */
     List<String> alerts() {
-        return alerts;
+        return alerts.stream().distinct().toList();
     }
 
     /** A file for {@code promtool test rules} with the cases of one alert. */

@@ -9,6 +9,7 @@ import dev.bourse.files.format.JsonValue;
 import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RejectionListener;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.cluster.Node;
@@ -186,7 +187,7 @@ public final class AlpacaFeed implements Feed {
                     address.socket().substring(address.socket().lastIndexOf('/') + 1));
             client = new VenueClient(node, address, headers);
             pauses = client.backoff();
-            intake = new LiveIntake(context);
+            intake = new LiveIntake(context, NAME, TradingCalendar.of(TradingCalendar.US_EQUITIES));
             metrics = VenueMetrics.of(node.telemetry(), NAME);
             connection = new VenueConnection(node.vertx(), client, AlpacaProtocol.subscription(symbols), this);
         }

@@ -68,7 +68,7 @@ public final class HttpFeed extends LiveFeed {
 
     @Override
     public Future<Void> start(FeedContext feedContext) {
-        VendorRecordHandler records = open(feedContext);
+        VendorRecordHandler records = open(feedContext, tokens.vendors(), Duration.ZERO);
         // The request timeout ends idle connections.
         HttpServerOptions options = HttpListener.bounded(address).setIdleTimeout(0);
         Vertx vertx = feedContext.node().vertx();

@@ -47,6 +47,7 @@ abstract class LiveFeed implements Feed {
     private @Nullable FeedContext context;
     private @Nullable VendorFields fields;
     private @Nullable VendorWatermark watermark;
+    private Optional<SilenceMetrics> silence = Optional.empty();
     private TradingCalendar calendar = TradingCalendar.of(TradingCalendar.CONTINUOUS);
     private Duration lateness = Duration.ZERO;
     /** Null without a log, since a process that is alone owns all partitions. */
@@ -65,8 +66,15 @@ abstract class LiveFeed implements Feed {
         return true;
     }
 
-    /** Prepares the feed for records. */
-    final VendorRecordHandler open(FeedContext feedContext) {
+    /**
+     * Prepares the feed for records.
+     *
+     * @param expected the vendors whose silence raises an alert
+     * @param pollInterval zero unless the feed polls
+     */
+    final VendorRecordHandler open(FeedContext feedContext, Set<String> expected, Duration pollInterval) {
+        SilenceMetrics activeSilence = new SilenceMetrics(feedContext.node(), name(), expected, calendar);
+        silence = Optional.of(activeSilence);
         context = feedContext;
         counters = new RecordCounters(feedContext.rejections());
         VendorWatermark activeWatermark = new VendorWatermark(feedContext, lateness, this::allVendors);
@@ -75,7 +83,10 @@ abstract class LiveFeed implements Feed {
         fields = reading;
         if (!feedContext.node().logs().ticks().keeps()) {
             return new VendorRecordHandler(
-                    reading, counters, activeWatermark.following(directTarget(feedContext.intake())));
+                    reading,
+                    counters,
+                    activeWatermark.following(
+                            activeSilence.following(directTarget(feedContext.intake()), pollInterval)));
         }
         vendors.shareProgress();
         localVendor = new Vendor(
@@ -86,7 +97,8 @@ abstract class LiveFeed implements Feed {
         VendorTickRouter activeRouter = new VendorTickRouter(
                 feedContext, name(), localVendor, this::whenRoom, (vendor, partition) -> forwarded(vendor));
         router = activeRouter;
-        return new VendorRecordHandler(reading, counters, activeWatermark.following(activeRouter));
+        return new VendorRecordHandler(
+                reading, counters, activeWatermark.following(activeSilence.following(activeRouter, pollInterval)));
     }
 
     /** Ticks wait if their partition is not acquired yet, since this takes only a moment. */
@@ -252,6 +264,7 @@ abstract class LiveFeed implements Feed {
 
     /** Stops what {@link #open} has started. */
     final void closed() {
+        silence.ifPresent(SilenceMetrics::stop);
         VendorWatermark activeWatermark = watermark;
         if (activeWatermark != null) {
             activeWatermark.stop();

@@ -1,6 +1,7 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.tick.LiveTick;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -17,9 +18,13 @@ final class LiveIntake {
     private final FeedContext context;
     private final Set<Integer> partitions = new HashSet<>();
     private final long timer;
+    private final String feed;
+    private final SilenceMetrics silence;
     private long newest;
 
-    LiveIntake(FeedContext context) {
+    LiveIntake(FeedContext context, String feed, TradingCalendar calendar) {
+        this.feed = feed;
+        this.silence = new SilenceMetrics(context.node(), feed, Set.of(), calendar);
         this.context = context;
         this.timer = context.node().vertx().setPeriodic(INTERVAL_MILLIS, tick -> update());
     }
@@ -36,11 +41,13 @@ final class LiveIntake {
         TickIntake.Result result = context.intake().offer(tick);
         if (result == TickIntake.Result.ACCEPTED) {
             newest = Math.max(newest, tick.time());
+            silence.heard(feed, 0);
         }
         return result;
     }
 
     void stop() {
+        silence.stop();
         context.node().vertx().cancelTimer(timer);
     }
 

@@ -18,6 +18,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,7 @@ public final class PollFeed extends LiveFeed {
 
     @Override
     public Future<Void> start(FeedContext feedContext) {
-        VendorRecordHandler records = open(feedContext);
+        VendorRecordHandler records = open(feedContext, Set.of(), interval);
         client = feedContext.node().vertx().createHttpClient();
         Vendor vendor = vendors().of(VENDOR).orElseThrow();
         recordHandler = records;

@@ -69,7 +69,7 @@ public final class TcpFeed extends LiveFeed {
 
     @Override
     public Future<Void> start(FeedContext feedContext) {
-        records = open(feedContext);
+        records = open(feedContext, tokens.vendors(), Duration.ZERO);
         long checkMillis = Math.min(IDLE_MILLIS, limits.lineTimeout().toMillis()) / 4;
         timer = feedContext.node().vertx().setPeriodic(checkMillis, check -> closeSlow());
         NetServer listening = feedContext

@@ -6,6 +6,7 @@ import dev.bourse.data.venue.Venue;
 import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RejectionListener;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
@@ -90,7 +91,12 @@ final class VenueFeed implements Feed {
     public Future<Void> start(FeedContext context) {
         VenueClient client = new VenueClient(context.node(), Objects.requireNonNull(options), Map.of());
         counters = new RecordCounters(context.rejections());
-        shared = new VenueSession.Shared(context.node(), venue, client, new LiveIntake(context), counters);
+        shared = new VenueSession.Shared(
+                context.node(),
+                venue,
+                client,
+                new LiveIntake(context, name(), TradingCalendar.of(TradingCalendar.CONTINUOUS)),
+                counters);
         Future<?> lookups = Future.join(
                 symbols.stream().map(symbol -> list(symbol, client.backoff())).toList());
         Vertx vertx = context.node().vertx();
