@@ -133,6 +133,43 @@ spec:
           annotations:
             summary: "Redis is empty or outdated, and lacks the latest {{ $labels.content }}"
             description: Processes are running from their local copies. Run './bourse config refill' as the default Redis user. See docs/operate/configuration.md#refilling-redis.
+        - alert: BourseStoreUnwritable
+          expr: |-
+            bourse_store_writable == 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.pod }} cannot write to its log.folder"
+            description: The member hands over its partitions and is not ready. Its log has the error. Grow or repair the volume, but do not delete its files.
+        - alert: BourseStoreNearlyFull
+          expr: |-
+            bourse_store_free_bytes / bourse_store_size_bytes < 0.15
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "only {{ $value | humanizePercentage }} of the log.folder volume on {{ $labels.pod }} is free"
+            description: Grow the volume, or lower log.ticks-megabytes and log.signals-megabytes.
+        - alert: BoursePipelineWaiting
+          expr: |-
+            max by (namespace) (bourse_store_waiting) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "the signal pipeline has stopped, and is waiting for members' disks"
+            description: See /health/ready or './bourse cluster status' for the reason. Bring the members back with their disks. If the disks are gone, run './bourse cluster accept-loss'.
+        - alert: BourseLossAccepted
+          expr: |-
+            max by (namespace) (increase(bourse_store_losses_total[15m])) > 0
+              or max by (namespace) (bourse_store_losses_total unless last_over_time(bourse_store_losses_total[1h] offset 15m)) > 0
+          for: 0m
+          labels:
+            severity: critical
+          annotations:
+            summary: "an operator has accepted a loss of signal pipeline data"
+            description: The output of './bourse cluster accept-loss' lists what was lost. Affected cursors get an error, so inform their consumers.
         - alert: BourseTicksDropped
           expr: |-
             sum by (namespace) (rate(bourse_data_shed_total[5m]) + rate(bourse_data_conflated_total[5m])) > 0
