@@ -55,7 +55,7 @@ spec:
             severity: critical
           annotations:
             summary: "batches of {{ $labels.stage }} were lost"
-            description: The sender no longer had the batches that a new receiver needed, so later states and signals do not reflect those ticks. Replay the feed to repair them.
+            description: The sender no longer had the batches that a new receiver needed, so later states and signals do not reflect those ticks. The log names the partitions. See docs/concepts/fault-tolerance.md.
         - alert: BourseBatchGaps
           expr: |-
             sum by (namespace, stage) (rate(bourse_batches_gaps_total[5m])) > 0
@@ -159,17 +159,19 @@ spec:
             severity: critical
           annotations:
             summary: "the signal pipeline has stopped, and is waiting for members' disks"
-            description: See /health/ready or './bourse cluster status' for the reason. Bring the members back with their disks. If the disks are gone, run './bourse cluster accept-loss'.
+            description: See /health/ready or './bourse status' for the reason. Bring the members back with their disks. If the disks are gone, run './bourse accept-loss'.
         - alert: BourseLossAccepted
           expr: |-
-            max by (namespace) (increase(bourse_store_losses_total[15m])) > 0
-              or max by (namespace) (bourse_store_losses_total unless last_over_time(bourse_store_losses_total[1h] offset 15m)) > 0
+            max by (namespace) (bourse_store_losses_total) > (
+              max by (namespace) (max_over_time(bourse_store_losses_total[7d] offset 15m))
+                or 0 * max by (namespace) (bourse_store_losses_total)
+            )
           for: 0m
           labels:
             severity: critical
           annotations:
             summary: "an operator has accepted a loss of signal pipeline data"
-            description: The output of './bourse cluster accept-loss' lists what was lost. Affected cursors get an error, so inform their consumers.
+            description: The output of './bourse accept-loss' lists what was lost. Affected cursors get an error, so inform their consumers.
         - alert: BourseTicksDropped
           expr: |-
             sum by (namespace) (rate(bourse_data_shed_total[5m]) + rate(bourse_data_conflated_total[5m])) > 0

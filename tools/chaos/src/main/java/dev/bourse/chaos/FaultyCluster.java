@@ -7,7 +7,6 @@ import dev.bourse.chaos.HttpProbe.Response;
 import dev.bourse.cli.Bourse;
 import dev.bourse.cli.cluster.GroupName;
 import dev.bourse.cli.cluster.GroupProcess;
-import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
@@ -86,7 +85,7 @@ final class FaultyCluster implements TestEnvironment {
                         + redis.url(group.toString())
                                 .replace("127.0.0.1", network.observer().host()),
                 "--redis.copy=" + home.resolve("configuration.json")));
-        if (layout == Layout.TWO_ZONES && Setting.keys().contains("cluster.failure-domain")) {
+        if (layout == Layout.TWO_ZONES ) {
             settings.add("--cluster.failure-domain=zone-" + layout.zoneOf(name));
         }
         settings.addAll(
