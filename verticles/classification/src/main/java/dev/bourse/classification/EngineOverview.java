@@ -52,7 +52,8 @@ record EngineOverview(Node node, Engines engines, PartitionClassifiers classifie
                         version.engine(),
                         describe(version.classes(), version.restingClass(), entry.classes())
                                 .engine(version.engine())
-                                .version(version.name()));
+                                .version(version.name())
+                                .status(later.registry().version(version.engine()).isPresent() ? "running" : "loading"));
             }
             return reply(byId.values());
         });
