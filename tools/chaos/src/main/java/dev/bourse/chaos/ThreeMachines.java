@@ -1,9 +1,17 @@
 package dev.bourse.chaos;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.bourse.platform.process.Program;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 
 /**
  * A network namespace for each of three exchange nodes or zones. Each node has its own cable to a bridge, which can be
@@ -15,8 +23,20 @@ final class ThreeMachines implements TestEnvironment {
     private static final String HERE = NETWORK + "254";
     private static final int MACHINES = 3;
 
+    /** Names and addresses are fixed, so a second run would take over the network of the first. */
+    private final FileChannel lock;
+
     ThreeMachines() {
-        close();
+        try {
+            lock = FileChannel.open(Path.of("/run/bourse-chaos.lock"), CREATE, WRITE);
+            if (lock.tryLock() == null) {
+                lock.close();
+                throw new Verdict.Abort(Verdict.Kind.NONE, "another run is using the network namespaces");
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        removeNetwork();
         Program.runOrThrow("ip", "link", "add", BRIDGE, "type", "bridge");
         Program.runOrThrow("ip", "addr", "add", HERE + "/24", "dev", BRIDGE);
         Program.runOrThrow("ip", "link", "set", BRIDGE, "up");
@@ -103,6 +123,11 @@ final class ThreeMachines implements TestEnvironment {
 
     @Override
     public void close() {
+        removeNetwork();
+        CloseHelper.close(lock);
+    }
+
+    private static void removeNetwork() {
         for (int node = 0; node < MACHINES; node++) {
             Program.run("ip", "link", "del", cable(node));
             Program.run("ip", "netns", "del", name(node));
