@@ -4426,7 +4426,8 @@ paths:
       summary: Continue without the unreachable members' data
       description: >-
         Requires management.token as a bearer token. Returns the `missing` members and the `lost` data of each partition, with its symbols.
-        If `uncertain` is true, those members may have continued alone, so any partition may lack recent data. `accepted` says whether the cluster has given them up.
+        If `uncertain` is true, those members may have continued alone, so any partition may lack recent data. `accepted` says whether the cluster has given them up,
+        which it does only if `confirm` equals the `id` of the current report.
       security: []
       requestBody:
         required: true
@@ -8271,9 +8272,8 @@ components:
     LossConfirmation:
       type: object
       additionalProperties: false
-      required: [confirm]
       properties:
-        confirm: {type: boolean, description: 'False only reports the loss, and true also accepts it'}
+        confirm: {type: string, pattern: '^[0-9a-f]{8}$', description: the id of the report to accept}
     NewClusterInstrument:
       type: object
       additionalProperties: false

@@ -203,11 +203,12 @@ final class OverlappingFaults {
             return false;
         }
         String member = waiting.get(waitingSeconds % waiting.size());
-        JsonArray missing = postAcceptLoss(member, false).getJsonArray("missing");
+        JsonObject preview = postAcceptLoss(member, JsonObject.of());
+JsonArray missing = preview.getJsonArray("missing");
         if (missing == null || !missing.stream().allMatch(name -> destroyed.contains((String) name))) {
             return false;
         }
-        JsonObject report = postAcceptLoss(member, true);
+        JsonObject report = postAcceptLoss(member, JsonObject.of("confirm", preview.getString("id")));
         if (!report.getBoolean("accepted", false)) {
             return false;
         }
@@ -220,8 +221,8 @@ final class OverlappingFaults {
         return true;
     }
 
-    private JsonObject postAcceptLoss(String member, boolean confirm) {
-        String body = JsonObject.of("confirm", confirm).encode();
+    private JsonObject postAcceptLoss(String member, JsonObject request) {
+        String body = request.encode();
         Response response = HttpProbe.send(
                 "POST",
                 cluster.management(member) + "/v1/cluster/accept-loss",

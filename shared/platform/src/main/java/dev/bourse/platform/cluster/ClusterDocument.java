@@ -66,7 +66,7 @@ final class ClusterDocument {
                         .put("symbols", new JsonArray(file.symbols())))
                 .toList();
         return new JsonObject()
-                .put("missing", new JsonArray(report.missing()))
+                .put("id", report.id()).put("missing", new JsonArray(report.missing()))
                 .put("lost", new JsonArray(lost))
                 .put("uncertain", report.uncertain())
                 .put("accepted", report.accepted());

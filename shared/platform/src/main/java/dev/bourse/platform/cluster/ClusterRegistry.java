@@ -103,7 +103,7 @@ public final class ClusterRegistry {
     }
 
     /** The response to {@code POST /v1/cluster/accept-loss}, see {@link ClusterStore#acceptLoss}. */
-    public Future<JsonObject> acceptLoss(boolean confirm) {
+    public Future<JsonObject> acceptLoss(String confirm) {
         return store.map(cluster -> cluster.acceptLoss(confirm))
                 .orElseGet(() -> Future.succeededFuture(LossReport.NONE))
                 .map(ClusterDocument::loss);

@@ -13,6 +13,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.replica.StoreUnavailableException;
 import dev.bourse.platform.request.Body;
+import dev.bourse.platform.request.Field;
 import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -45,7 +46,7 @@ public final class ManagementServer {
     private final PrometheusTelemetry telemetry;
     private final InstrumentAdmin instruments;
     private final Supplier<Future<JsonObject>> cluster;
-    private final Function<Boolean, Future<JsonObject>> acceptLoss;
+    private final Function<String, Future<JsonObject>> acceptLoss;
 
     /** @param cluster returns the answer to {@code GET /v1/cluster} */
     public ManagementServer(
@@ -54,7 +55,7 @@ public final class ManagementServer {
             PrometheusTelemetry telemetry,
             InstrumentRegistry instruments,
             Supplier<Future<JsonObject>> cluster,
-            Function<Boolean, Future<JsonObject>> acceptLoss) {
+            Function<String, Future<JsonObject>> acceptLoss) {
         this.acceptLoss = acceptLoss;
         this.vertx = vertx;
         this.options = options;
@@ -97,10 +98,8 @@ public final class ManagementServer {
     }
 
     private Future<Reply> acceptLoss(ApiRequest request) {
-        return acceptLoss
-                .apply(new Body.LossConfirmation(Fields.of(request.body()))
-                        .confirm()
-                        .flag())
+        Field confirm = new Body.LossConfirmation(Fields.of(request.body())).confirm();
+return acceptLoss.apply(confirm.isPresent() ? confirm.text() : "")
                 .map(Reply::ok)
                 .recover(failure -> Future.failedFuture(
                         failure instanceof StoreUnavailableException

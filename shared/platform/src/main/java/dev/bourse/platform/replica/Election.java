@@ -21,7 +21,7 @@ public record Election(Map<Disk, Vote> votes) {
             .thenComparingLong(Vote::ballot)
             .thenComparingLong(Vote::sequence);
 
-    /** Ignores disks of other clusters, whose members exit when they hear from the coordinator. */
+    /** Ignores disks of other clusters and abandoned timelines, whose members exit when they hear from the coordinator. */
     public Election {
         long cluster = votes.values().stream()
                 .mapToLong(vote -> vote.view().cluster())
@@ -31,6 +31,8 @@ public record Election(Map<Disk, Vote> votes) {
         votes = new LinkedHashMap<>(votes);
         votes.values()
                 .removeIf(vote -> vote.view().cluster() != 0 && vote.view().cluster() != cluster);
+StoreView latest = votes.values().stream().max(LATER).map(Vote::view).orElse(StoreView.NONE);
+votes.values().removeIf(vote -> vote.hasDivergedFrom(latest.timeline()));
     }
 
     /** The disk with the latest metadata. Empty in a new cluster. */
@@ -89,7 +91,7 @@ public record Election(Map<Disk, Vote> votes) {
     }
 
     private static String describe(String label, List<Disk> disks) {
-        return disks.isEmpty() ? "" : label + String.join(", ", Disk.members(disks));
+        return disks.isEmpty() ? "" : label + Disk.describe(disks);
     }
 
     private List<Disk> disks(Predicate<Vote> filter) {

@@ -2,6 +2,7 @@ package dev.bourse.platform.replica;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -43,7 +44,13 @@ public record LossReport(List<String> missing, List<LostFile> lost, boolean unce
                 false);
     }
 
-    public boolean losesData() {
+    /** A checksum of the consequences, so that an operator confirms exactly what was reported. */
+public String id() {
+List<String> files = lost.stream().map(each -> each.replica().file()).toList();
+return HexFormat.of().toHexDigits((missing + " " + files + " " + uncertain).hashCode());
+}
+
+public boolean losesData() {
         return uncertain || !lost.isEmpty();
     }
 

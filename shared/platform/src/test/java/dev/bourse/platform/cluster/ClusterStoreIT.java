@@ -57,8 +57,8 @@ class ClusterStoreIT {
 
         cluster = cluster.with("cluster.minimum", "2");
         start("x-c");
-        await().until(() -> store("x-c").waiting().toString().contains("missing or emptied: x-a, y-b"));
-        assertThat(store("x-c").acceptLoss(false).await().lost())
+        await().until(() -> store("x-c").waiting().toString().contains("missing or emptied: x-a on 127.0.0.1, y-b"));
+        assertThat(store("x-c").acceptLoss("").await().lost())
                 .map(lost -> lost.replica().file() + lost.symbols())
                 .containsExactly("state-0[ACME]", "ticks-0[ACME]");
 
@@ -72,11 +72,14 @@ class ClusterStoreIT {
         // Its files are intact, but outdated.
         start("x-a");
         await().until(() -> !store("x-a").waiting().isEmpty());
-        assertThat(store("x-a").acceptLoss(true).await())
+        assertThat(acceptLoss("x-a"))
                 .isEqualTo(new LossReport(List.of("x-c", "y-b"), List.of(), true, true));
         agree();
         assertThat(node("x-a").maps().losses()).isOne();
         assertContinuesAfter("x-a", 3, 1);
+
+start("y-b");
+await().until(() -> node("y-b").telemetry().health().liveness().toString().contains("has given up"));
     }
 
     @Test
@@ -86,7 +89,7 @@ class ClusterStoreIT {
         kill("x-a");
         await().until(() -> store("y-b").waiting().toString().contains("x-a"));
 
-        assertThat(store("y-b").acceptLoss(true).await())
+        assertThat(acceptLoss("y-b"))
                 .isEqualTo(new LossReport(List.of("x-a"), List.of(), false, true));
         kill("y-b");
         start("y-b");
@@ -124,7 +127,7 @@ class ClusterStoreIT {
         startAll("x-a");
 
         assertThatThrownBy(() -> node("x-a").logs().ticks().open(0, 2).await()).hasMessageContaining("is damaged");
-        assertThat(store("x-a").acceptLoss(true).await().lost())
+        assertThat(acceptLoss("x-a").lost())
                 .map(lost -> lost.replica().file())
                 .containsExactly("ticks-0");
         assertThat(eventually(() -> node("x-a").logs().ticks().open(0, 9)).last())
@@ -141,7 +144,15 @@ class ClusterStoreIT {
                 Files.copy(zip, file);
             }
         }
-        startAll("a", "b");
+        cluster = cluster.with("log.folders", "2"); start("a");
+// With this minimum, a test node does not wait for the cluster.
+cluster = cluster.with("cluster.minimum", "3");
+start("empty");
+await().until(() -> store("a").waiting().toString().contains("these are empty: empty"));
+kill("empty");
+cluster = cluster.with("cluster.minimum", "0");
+start("b");
+agree();
 
         assertThat(node("a").instruments().universe().bySymbol("ACME")).isPresent();
         assertContinuesAfter("a", 3, 2);
@@ -180,7 +191,13 @@ class ClusterStoreIT {
                         .start("test"));
     }
 
-    private void agree() {
+    private LossReport acceptLoss(String name) {
+LossReport report = store(name).acceptLoss("0badc0de").await();
+assertThat(report.accepted()).as("with the id of another report").isFalse();
+return store(name).acceptLoss(report.id()).await();
+}
+
+private void agree() {
         nodes.values().forEach(node -> node.membership().agree().await());
     }
 

@@ -44,7 +44,7 @@ class ApplicationTest {
         assertThat(lines(out))
                 .containsSequence(
                         "--cluster.backups=1",
-                        "    Number of backup copies of the cluster's data, each in a different process.",
+                        "    Number of backup copies of each log and checkpoint, in other members' directories.",
                         "    allowed: an integer from 0 to 6")
                 .containsSequence("--state.size=10", "    allowed: an integer from 1 to 100")
                 .contains("--management.token=");

@@ -171,7 +171,7 @@ class ManagementServerTest {
                         telemetry,
                         registry,
                         () -> Future.failedFuture("no cluster"),
-                        confirm -> Future.succeededFuture(JsonObject.of("accepted", confirm)))
+                        confirm -> Future.succeededFuture(JsonObject.of("id", confirm)))
                 .listen()
                 .await()
                 .actualPort();

@@ -67,13 +67,13 @@ public final class AnalysisSimulation implements SeededSimulation {
     }
 
     private static void acceptLoss(World world, SimulatedCluster cluster, int lostDisks) {
-        LossReport report = cluster.acceptLoss(false).orElseThrow();
+        LossReport report = cluster.acceptLoss("").orElseThrow();
         world.note("the operator accepts " + report);
         if (report.losesData()) {
             world.check(lostDisks > 1, () -> "one lost disk has lost data: " + report);
             cluster.oracle().acceptLoss();
         }
-        if (cluster.acceptLoss(true).orElseThrow().accepted()) {
+        if (cluster.acceptLoss(report.id()).orElseThrow().accepted()) {
             world.count(report.losesData() ? "loss accepted" : "confirmed without a loss");
         }
     }

@@ -180,7 +180,7 @@ final class SimulatedCluster {
     }
 
     /** Does what {@code bourse accept-loss} does, on any process. */
-    Optional<LossReport> acceptLoss(boolean confirm) {
+    Optional<LossReport> acceptLoss(String confirm) {
         Optional<Future<LossReport>> report = instances.values().stream()
                 .map(instance -> instance.membership)
                 .filter(Objects::nonNull)

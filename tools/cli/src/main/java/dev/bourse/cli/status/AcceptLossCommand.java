@@ -43,8 +43,8 @@ public final class AcceptLossCommand implements Callable<Integer> {
     @Mixin
     private ManagementPort process = new ManagementPort();
 
-    @Option(names = "--confirm", description = "Give up the data of all members that are unreachable now.")
-    private boolean confirm;
+    @Option(names = "--confirm", paramLabel = "ID", description = "Accept the report with this ID, if it is still accurate.")
+private String confirm = "";
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -54,7 +54,7 @@ public final class AcceptLossCommand implements Callable<Integer> {
                 .header("Authorization", "Bearer " + System.getenv().getOrDefault("BOURSE_MANAGEMENT_TOKEN", ""))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(
-                        JsonObject.of("confirm", confirm).encode()))
+                        confirm.isEmpty() ? "{}" : JsonObject.of("confirm", confirm).encode()))
                 .build();
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
@@ -66,11 +66,11 @@ public final class AcceptLossCommand implements Callable<Integer> {
             }
             describe(body, confirm)
                     .forEach(Objects.requireNonNull(spec).commandLine().getOut()::println);
-            return 0;
+            return confirm.isEmpty() || confirm.equals(body.getString("id")) ? 0 : 1;
         }
     }
 
-    static List<String> describe(JsonObject report, boolean confirmed) {
+    static List<String> describe(JsonObject report, String confirmed) {
         List<String> lines = new ArrayList<>();
         lines.add("Missing or damaged directories: " + join(report.getJsonArray("missing")));
         for (Object each : report.getJsonArray("lost")) {
@@ -84,14 +84,14 @@ public final class AcceptLossCommand implements Callable<Integer> {
         }
         lines.add(lines.size() == 1 ? "No data is lost." : "All signal cursors expire.");
         if (report.getBoolean("accepted")) {
-            lines.add("Accepted. The pipeline is resuming.");
-        } else {
-            lines.add(
-                    confirmed
-                            ? "Nothing was changed, because the pipeline is not waiting for a member."
-                            : "Nothing was changed. If the pipeline is waiting and the members cannot return," + " make sure that they are stopped, and repeat this command with --confirm.");
-        }
-        return lines;
+            lines.add("Accepted. Move the missing directories aside before their members start again.");
+} else if (confirmed.equals(report.getString("id"))) {
+lines.add("Nothing was changed, because the pipeline is not waiting for a member.");
+} else {
+lines.add("Nothing was changed" + (confirmed.isEmpty() ? "." : ", because this is a different report."));
+lines.add("If the pipeline is waiting and the members cannot return, make sure that they are stopped," + " and repeat this command with --confirm=" + report.getString("id"));
+}
+return lines;
     }
 
     private static String join(JsonArray names) {

@@ -69,7 +69,7 @@ final class StatusTables {
         List<String> lines = new ArrayList<>();
         List<JsonObject> directories = objects(storage.getJsonArray("directories", JsonArray.of()));
         if (directories.size() > 1) {
-            lines.add("storage: " + (cluster.getBoolean("safe") ? "fully replicated" : "NOT fully replicated") + " on "
+            lines.add("storage: " + (cluster.getBoolean("safe") ? "in sync" : "NOT in sync") + " on "
                     + directories.stream()
                             .map(each -> each.getString("member") + " (" + each.getString("failureDomain") + ")")
                             .sorted()

@@ -5,6 +5,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
 import dev.bourse.platform.bus.Retry;
+import dev.bourse.platform.bus.SerialQueue;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.Quorum;
 import dev.bourse.platform.cluster.registry.SharedMaps;
@@ -141,8 +142,8 @@ public final class ClusterStore {
                 .call(
                         vertx,
                         NoSuchFileException.class::isInstance,
-                        () -> vertx.executeBlocking(this::clusterOnDisk, false))
-                .compose(id -> Future.all(peers.start(), coordinator.start(), metadata.start(vertx, id)))
+                        () -> vertx.executeBlocking(this::metadataOnDisk, false))
+                .compose(stored -> Future.all(peers.start(), coordinator.start(), metadata.start(vertx, stored)))
                 .onSuccess(started -> vertx.setPeriodic(1, TICK_MILLIS, timer -> tick()))
                 .mapEmpty());
     }
@@ -205,8 +206,12 @@ public final class ClusterStore {
         return reasons;
     }
 
-    /** Reports what is lost without the unreachable disks. With {@code confirm}, the cluster continues without them. */
-    public Future<LossReport> acceptLoss(boolean confirm) {
+    /**
+ * Reports what is lost without the unreachable disks.
+ *
+ * @param confirm empty, or the {@link LossReport#id} of an earlier report. If that is still accurate, the cluster continues without those disks
+ */
+public Future<LossReport> acceptLoss(String confirm) {
         return onContext(() -> peers.askCoordinator(
                 Coordinator.ACCEPT_LOSS, new Coordinator.AcceptLoss(confirm), LossReport.class, Peers.SCAN_MILLIS));
     }
@@ -231,7 +236,7 @@ public final class ClusterStore {
 
     static String describeMissing(List<Placement> files) {
         List<Disk> disks = files.stream().flatMap(file -> file.disks().stream()).toList();
-        return "waiting for the directories of " + String.join(", ", Disk.members(disks))
+        return "waiting for the directories of " + Disk.describe(disks)
                 + ", which have the only replicas of partitions "
                 + files.stream()
                         .map(file -> file.replica().partition())
@@ -240,8 +245,9 @@ public final class ClusterStore {
                         .toList();
     }
 
-    <C extends FileContent> ReplicatedFile<C> open(String file, long epoch, C content) {
-        return new ReplicatedFile<>(context, peers, metadata, file, epoch, replicas, content);
+    <C extends FileContent> ReplicatedFile<C> open(String file, long epoch, SerialQueue transfers, C content) { return new ReplicatedFile<>(context, peers, metadata, file, epoch, replicas, transfers, content); }
+
+SerialQueue newQueue() { return new SerialQueue(context);
     }
 
     <C extends FileContent> Future<C> read(String file, C content) {
@@ -270,9 +276,7 @@ public final class ClusterStore {
         return Future.fromCompletionStage(result, vertx.getOrCreateContext());
     }
 
-    private long clusterOnDisk() throws IOException {
-        return disk.isEmpty() ? 0 : disk.get().prepare(0).view().cluster();
-    }
+private Optional<Vote> metadataOnDisk() throws IOException { return disk.isEmpty() ? Optional.empty() : Optional.of(disk.get().prepare(0)); }
 
     private boolean isNeeded() {
         return metadata.view().diskSet().contains(peers.ownDisk())
@@ -289,7 +293,7 @@ public final class ClusterStore {
             logs.forEach(ReplicatedLog::repair);
             checkpoints.values().forEach(ReplicatedCheckpoints::repair);
         }
-        if (++ticks % CLEANUP_TICKS == 0 && disk.isPresent() && cleanup.isComplete()) {
+        if (++ticks % CLEANUP_TICKS == 0 && disk.isPresent() && cleanup.isComplete() && !peers.isDiskHung()) {
             cleanup = vertx.executeBlocking(() -> cleanUp(disk.get()), false)
                     .onFailure(failure -> LOG.debug("cannot clean up or probe log.folder", failure));
         }
@@ -327,13 +331,11 @@ public final class ClusterStore {
             stop("log.folder '" + options.folder().orElseThrow() + "' was emptied while this process was running");
             return null;
         }
-        own.delete(replica -> {
+        own.cleanUp(replica -> {
             Placement placement = metadata.placement(replica.file());
             return !placement.disks().isEmpty() && replica.isSupersededBy(placement.replica());
         });
-        if (own.failure().isPresent()) {
-            own.probe();
-        }
+        
         return null;
     }
 

@@ -77,7 +77,7 @@ final class Coordinator {
     /** @param rejected the indexes of the transactions that expected other values */
     record Committed(List<Integer> rejected, List<MetadataUpdate> updates) {}
 
-    record AcceptLoss(boolean confirm) {}
+    record AcceptLoss(String confirm) {}
 
     private record Pending(Commit request, List<Integer> rejected, Promise<Committed> response) {}
 
@@ -93,7 +93,7 @@ final class Coordinator {
     Future<?> start() {
         return Future.all(
                 peers.serve(COMMIT, Commit.class, this::enqueue),
-                peers.serve(ACCEPT_LOSS, AcceptLoss.class, request -> queue.add(() -> acceptLoss(request.confirm()))));
+                peers.serve(ACCEPT_LOSS, AcceptLoss.class, request -> request.confirm().isEmpty() ? acceptLoss("") : queue.add(() -> acceptLoss(request.confirm()))));
     }
 
     /** Requests that arrive during a write share the next one. */
@@ -185,7 +185,7 @@ final class Coordinator {
             next.view = StoreView.first(Jitter.random().nextLong(1, Long.MAX_VALUE), new DiskSet(election.writable()));
             return peers.askAll(election.writable(), new DiskRequest.Convert(), LegacyFolder.Converted.class)
                     .map(converted -> {
-                        next.metadata.apply(LegacyFolder.merge(converted));
+                        next.metadata.apply(LegacyFolder.merge(converted, initialDisks));
                         return next;
                     });
         }
@@ -197,7 +197,7 @@ final class Coordinator {
     }
 
     /** Every visible disk must respond, so that a slow one is not given up by accident. */
-    private Future<LossReport> acceptLoss(boolean confirm) {
+    private Future<LossReport> acceptLoss(String confirm) {
         return peers.askAll(peers.disks(), new DiskRequest.Prepare(0), Vote.class)
                 .map(Election::new)
                 .compose(survey -> {
@@ -207,10 +207,10 @@ final class Coordinator {
                     }
                     boolean running = survey.obstacle(initialDisks).isEmpty() && quorum.isMet();
                     long ballot = survey.nextBallot(Jitter.random().nextLong());
-                    return (confirm ? prepare(survey, ballot) : Future.succeededFuture(survey))
+                    return (confirm.isEmpty() ? Future.succeededFuture(survey) : prepare(survey, ballot))
                             .compose(election -> load(election, ballot)
                                     .compose(next -> assess(election, next)
-                                            .compose(report -> confirm && (report.losesData() || !running)
+                                            .compose(report -> confirm.equals(report.id()) && (report.losesData() || !running)
                                                     ? next.force(election, report)
                                                             .map(report.accept())
                                                     : Future.succeededFuture(report))));
@@ -279,7 +279,7 @@ final class Coordinator {
                         placement.lose(forced.timeline().losses()).encode())));
             }
             LOG.warn(
-                    "an operator is giving up the directories of {}; files without a replica: {}",
+                    "an operator is giving up what is missing from {}; files without a replica: {}",
                     report.missing(),
                     files);
             return begin(election, forced);

@@ -12,6 +12,7 @@ import dev.bourse.platform.replica.Disk;
 import dev.bourse.platform.replica.MapChange;
 import dev.bourse.platform.replica.Placement;
 import dev.bourse.platform.replica.ReplicaName;
+import dev.bourse.platform.replica.StoreUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
@@ -48,7 +50,11 @@ final class LegacyFolder {
     }
 
     /** The first metadata of a cluster: each file from its highest epoch, and each map from its latest copy. */
-    static List<MapChange> merge(Map<Disk, Converted> disks) {
+    static List<MapChange> merge(Map<Disk, Converted> disks, int expectedDisks) {
+List<Disk> empty = disks.keySet().stream().filter(disk -> Objects.requireNonNull(disks.get(disk)).maps().isEmpty()).toList();
+if (empty.size() < disks.size() && disks.size() - empty.size() < expectedDisks) {
+throw new StoreUnavailableException("waiting for " + expectedDisks + " directories of release 0.4.0 (log.folders), but these are empty: " + Disk.describe(empty));
+}
         Map<String, Placement> placements = new TreeMap<>();
         Map<String, MapFile> maps = new TreeMap<>();
         disks.forEach((disk, converted) -> {

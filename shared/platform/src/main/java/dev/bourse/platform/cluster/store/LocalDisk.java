@@ -52,8 +52,10 @@ public final class LocalDisk {
     private volatile Optional<String> failure = Optional.empty();
     private volatile boolean leaving;
 
-    private interface Change {
-        void run() throws IOException;
+/** Deleted since the failure. Used by one cleanup at a time. */
+private long freedBytes;
+
+    private interface Operation<T> { T run() throws IOException;
     }
 
     LocalDisk(Path folder, String id) {
@@ -115,7 +117,7 @@ public final class LocalDisk {
             case DiskRequest.Write write -> write(write);
             case DiskRequest.Read read -> read(read.replica(), read.seal());
             case DiskRequest.Discard discard -> delete(discard.replica()::equals);
-            case DiskRequest.Prepare prepare -> prepare(prepare.ballot());
+            case DiskRequest.Prepare prepare -> monitored(() -> prepare(prepare.ballot()));
             case DiskRequest.Verify _ ->
                 new DiskRequest.Intact(names().filter(this::isIntact).toList());
             case DiskRequest.Convert _ -> legacy.convert(this);
@@ -129,17 +131,14 @@ public final class LocalDisk {
                 .putLong(write.index())
                 .put(write.record())
                 .array();
-        change(() -> {
-            if (write.index() == 0 && !isMetadata) {
+        monitored(() -> { if (write.index() == 0 && !isMetadata) {
                 PrivateFiles.open(path(replica, OPEN), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                         .close();
             }
             if (write.snapshot()) {
                 RecordFile.create(path(replica, ""), List.of(record)).close();
             } else {
-                RecordFile.appendDurably(path(replica, ""), record);
-            }
-        });
+                RecordFile.appendDurably(path(replica, ""), record); } return record; });
         if (isMetadata ? highest(PROMISE) > replica.version() : isSealed(replica)) {
             throw new IOException(replica + " has a newer writer");
         }
@@ -194,12 +193,10 @@ public final class LocalDisk {
 
     Vote prepare(long ballot) throws IOException {
         if (ballot > 0 && failure.isEmpty()) {
-            change(() -> {
-                Path promise = path(new ReplicaName(PROMISE, ballot, 0), "");
+            Path promise = path(new ReplicaName(PROMISE, ballot, 0), "");
                 PrivateFiles.open(promise, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
                         .close();
                 AtomicFiles.force(directory.resolve(METADATA));
-            });
         }
         long accepted = highest(METADATA);
         long promised = Math.max(accepted, highest(PROMISE));
@@ -217,7 +214,7 @@ public final class LocalDisk {
         }
     }
 
-    DiskRequest.Done delete(Predicate<ReplicaName> obsolete) throws IOException {
+    private DiskRequest.Done delete(Predicate<ReplicaName> obsolete) throws IOException {
         for (ReplicaName replica : names().filter(obsolete).toList()) {
             for (String suffix : List.of(OPEN, RecordFile.PART, "")) {
                 Files.deleteIfExists(path(replica, suffix));
@@ -226,28 +223,35 @@ public final class LocalDisk {
         return new DiskRequest.Done();
     }
 
-    /** Clears {@link #failure} if the disk can be written again. */
-    void probe() throws IOException {
-        Path probe = directory.resolve("probe");
-        try {
-            AtomicFiles.force(Files.write(probe, new byte[PROBE_BYTES]));
-        } finally {
-            Files.deleteIfExists(probe);
-        }
-        failure = Optional.empty();
-        LOG.info("{} can be written again", directory);
-    }
+/**
+ * Deletes obsolete replicas, and clears {@link #failure} if the disk works again. The space that the deletions free
+ * does not count, because the returning replicas would fill it again.
+ */
+void cleanUp(Predicate<ReplicaName> obsolete) throws IOException {
+if (failure.isEmpty()) { delete(obsolete); return; }
+for (ReplicaName replica : names().filter(obsolete).toList()) {
+freedBytes += Files.exists(path(replica, "")) ? Files.size(path(replica, "")) : 0;
+}
+delete(obsolete);
+Path probe = directory.resolve("probe");
+try (FileChannel out = PrivateFiles.open(probe, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+while (out.position() < freedBytes + PROBE_BYTES) { out.write(ByteBuffer.allocate(1 << 20)); }
+out.force(true);
+} finally { Files.deleteIfExists(probe); }
+prepare(0);
+freedBytes = 0;
+failure = Optional.empty();
+LOG.info("{} can be written again", directory);
+}
 
-    private void change(Change change) throws IOException {
-        try {
-            change.run();
+    private <T> T monitored(Operation<T> operation) throws IOException { try { return operation.run();
         } catch (NoSuchFileException | FileAlreadyExistsException | ClosedChannelException notTheDisk) {
             throw notTheDisk;
         } catch (IOException unwritable) {
             fail(FileFailures.message(unwritable));
 throw unwritable; } }
 
-/** Marks the disk as unwritable until a {@link #probe} succeeds. Does not block. */
+/** Marks the disk as unwritable until {@link #cleanUp} finds that it works. Does not block. */
 void fail(String cause) {
 String reason = "cannot write to " + directory + ": " + cause;
 if (failure.isEmpty()) { LOG.error("{}. Other members will take over this member's partitions and replicas", reason); }

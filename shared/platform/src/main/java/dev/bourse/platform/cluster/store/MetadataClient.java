@@ -8,6 +8,7 @@ import dev.bourse.platform.replica.MetadataUpdate;
 import dev.bourse.platform.replica.Placement;
 import dev.bourse.platform.replica.StoreUnavailableException;
 import dev.bourse.platform.replica.StoreView;
+import dev.bourse.platform.replica.Vote;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -35,7 +37,8 @@ final class MetadataClient {
     private final List<Coordinator.Transaction> transactions = new ArrayList<>();
     private @Nullable Future<List<Integer>> nextBatch;
     private volatile StoreView view = StoreView.NONE;
-    private long cluster;
+    private Optional<Vote> onDisk = Optional.empty();
+private long cluster;
     private long sequence;
 
     /**
@@ -52,9 +55,8 @@ final class MetadataClient {
                 Placement.MAP, change -> placements.put(change.key(), Placement.decode(change.key(), change.value())));
     }
 
-    /** @param clusterOnDisk the cluster that this member's disk belongs to, or 0 */
-    Future<Void> start(Vertx vertx, long clusterOnDisk) {
-        cluster = clusterOnDisk;
+    /** @param stored what this member's disk has */
+Future<Void> start(Vertx vertx, Optional<Vote> stored) { onDisk = stored; cluster = stored.map(vote -> vote.view().cluster()).orElse(0L);
         return vertx.eventBus()
                 .<byte[]>consumer(Coordinator.UPDATES, message -> applyIfNext(MetadataUpdate.decode(message.body())))
                 .completion();
@@ -136,7 +138,9 @@ final class MetadataClient {
         if (timeline.id() < view.timeline().id()) {
             throw new StoreUnavailableException("waiting for the oldest member to learn of an accepted loss");
         }
-        if (sequence > 0 && !timeline.includes(view.timeline().id(), sequence)) {
+        if (onDisk.filter(vote -> vote.hasDivergedFrom(timeline)).isPresent()) { throw stop("log.folder has data that an operator has given up with accept-loss."
+ + " Move it aside, and start this member with an empty directory"); }
+if (sequence > 0 && !timeline.includes(view.timeline().id(), sequence)) {
             throw stop("this process has seen data that an operator has given up, and must be restarted");
         }
         if (snapshot.sequence() > sequence) {

@@ -34,7 +34,9 @@ final class Peers {
     static final long SCAN_MILLIS = 120_000;
 
     private static final String DISK = "store.disk.";
-    private static final int BYTES_PER_MILLI = 1_000;
+    private static final int HUNG_SECONDS = 10;
+private static final String HUNG = "the disk has not responded for " + HUNG_SECONDS + " s";
+private static final int BYTES_PER_MILLI = 1_000;
 
     private final Vertx vertx;
     private final Cluster cluster;
@@ -46,8 +48,8 @@ final class Peers {
     /** The oldest member first. */
     private volatile List<Peer> members = List.of();
 
-    /** Whether a write is being timed, to detect a hung disk. */
-private boolean watching;
+    /** The writes and votes that the local disk is working on, with the number of checks that each has outlasted. */
+private final Map<Future<?>, Integer> running = new LinkedHashMap<>();
 
 record Peer(String node, Disk disk) {}
 
@@ -61,7 +63,7 @@ record Peer(String node, Disk disk) {}
         this.workers = vertx.createSharedWorkerExecutor("log", Logs.DISK_THREADS);
     }
 
-    Future<Void> start() {
+    Future<Void> start() { local.ifPresent(this::watch);
         refresh();
         return local.isEmpty() ? Future.succeededFuture() : serve(DISK, Envelope.class, sent -> handle(sent.request()));
     }
@@ -167,19 +169,22 @@ record Peer(String node, Disk disk) {}
                 .completion();
     }
 
-    private Future<Object> handle(DiskRequest request) {
-        LocalDisk disk = local.orElseThrow();
-Future<Object> response = workers.executeBlocking(() -> disk.handle(request), false);
-if (request instanceof DiskRequest.Write && !watching) {
-watching = true;
-// Two timers, so that a pause of this process is not blamed on the disk.
-vertx.timer(TIMEOUT_MILLIS).compose(late -> vertx.timer(TIMEOUT_MILLIS)).onSuccess(late -> {
-watching = false;
-if (!response.isComplete()) { disk.fail("a write has been blocked for " + 2 * TIMEOUT_MILLIS + " ms"); }
-});
+/** Whether the local disk is stuck in a request. */
+boolean isDiskHung() { return running.values().stream().anyMatch(checks -> checks >= HUNG_SECONDS); }
+
+/** Counts checks instead of time, so that a pause of this process is not blamed on the disk. */
+private void watch(LocalDisk disk) {
+running.replaceAll((request, checks) -> checks + 1);
+if (isDiskHung()) { disk.fail(HUNG); }
+vertx.setTimer(1_000, due -> watch(disk));
 }
-return response;
-    }
+
+private Future<Object> handle(DiskRequest request) {
+if (isDiskHung()) { return Future.failedFuture(HUNG); }
+Future<Object> response = workers.executeBlocking(() -> local.orElseThrow().handle(request), false);
+if (request instanceof DiskRequest.Write || request instanceof DiskRequest.Prepare) { running.put(response, 0); }
+return response.andThen(done -> running.remove(response));
+}
 
     private <R> Future<R> send(Peer peer, String address, Object request, Class<R> type, long timeoutMillis) {
         Promise<R> response = Promise.promise();

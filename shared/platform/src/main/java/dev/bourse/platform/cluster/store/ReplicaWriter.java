@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /** Writes one version of a file to all its disks, one record at a time. After a failure, it must not be used again. */
 final class ReplicaWriter {
-    /** A replica is compacted when its appended records exceed twice its snapshot by this much. */
+    /** A replica is compacted when its appended records exceed its snapshot by this much. */
     private static final long SPARE_BYTES = 1 << 18;
 
     private final Peers peers;
@@ -26,7 +26,7 @@ final class ReplicaWriter {
 
     Future<Void> writeSnapshot(List<Disk> disks) {
         byte[] whole = snapshot.get();
-        room = 2L * whole.length + SPARE_BYTES;
+        room = whole.length + SPARE_BYTES;
         return write(disks, true, whole);
     }
 

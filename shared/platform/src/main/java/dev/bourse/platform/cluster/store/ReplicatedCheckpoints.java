@@ -11,13 +11,14 @@ import java.util.Optional;
 /** Stores a group's checkpoints in replicated files. */
 final class ReplicatedCheckpoints implements CheckpointStore {
     private static final String NAME = "the checkpoints";
+private static final int MAX_TRANSFERS = 2;
 
     private final ReplicatedFiles<Content> files;
 
     private record Added(Checkpoint checkpoint, long safe) {}
 
     ReplicatedCheckpoints(ClusterStore store, String group) {
-        files = new ReplicatedFiles<>(store, group, Content::new);
+        files = new ReplicatedFiles<>(store, group, MAX_TRANSFERS, Content::new);
     }
 
     @Override

@@ -38,13 +38,14 @@ final class ReplicatedFile<C extends FileContent> {
     private final C content;
     private final long id = Jitter.random().nextLong(1, Long.MAX_VALUE);
     private final SerialQueue queue;
+private final SerialQueue transfers;
     private boolean loaded;
 
     /** Null while the disks may lack some of the content. */
     private @Nullable ReplicaWriter writer;
 
     ReplicatedFile(
-            Context context, Peers peers, MetadataClient metadata, String name, long epoch, int replicas, C content) {
+            Context context, Peers peers, MetadataClient metadata, String name, long epoch, int replicas, SerialQueue transfers, C content) { this.transfers = transfers;
         this.vertx = context.owner();
         this.queue = new SerialQueue(context);
         this.peers = peers;
@@ -99,9 +100,10 @@ final class ReplicatedFile<C extends FileContent> {
             return Future.failedFuture(
                     new StoreUnavailableException(ClusterStore.describeMissing(List.of(placement()))));
         }
-        return commit(placement().claim(epoch, id))
+        Placement claim = placement().claim(epoch, id);
+return commit(claim)
                 .compose(claimed -> claimed && placement().writer() == id
-                        ? read(peers, placement(), true, content)
+                        ? transfers.add(() -> read(peers, claim, true, content))
                                 .andThen(done -> loaded = done.succeeded())
                                 .mapEmpty()
                         : load());
@@ -128,7 +130,7 @@ final class ReplicatedFile<C extends FileContent> {
                     name, previous.version() + 1, Jitter.random().nextLong());
             List<Disk> disks = metadata.view().diskSet().place(name, peers.ownDisk(), replicas);
             ReplicaWriter created = new ReplicaWriter(peers, next, content::snapshot);
-            return created.writeSnapshot(disks)
+            return transfers.add(() -> created.writeSnapshot(disks))
                     .onFailure(failed -> peers.askAny(disks, new DiskRequest.Discard(next), DiskRequest.Done.class))
                     // An earlier attempt that timed out can still have committed, which makes this version garbage.
                     .compose(written -> placement().replica().equals(previous)

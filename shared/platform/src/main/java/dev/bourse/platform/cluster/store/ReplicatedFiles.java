@@ -1,18 +1,22 @@
 package dev.bourse.platform.cluster.store;
 
+import dev.bourse.platform.bus.SerialQueue;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.replica.ReplicaName;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** One kind of replicated file, by partition. Futures complete on the caller's context. Thread-safe. */
 final class ReplicatedFiles<C extends FileContent> {
     private final ClusterStore store;
     private final String kind;
+private final List<SerialQueue> transfers;
     private final Supplier<C> empty;
     private final Map<Integer, ReplicatedFile<C>> files = new TreeMap<>();
 
@@ -21,7 +25,8 @@ final class ReplicatedFiles<C extends FileContent> {
         Future<Void> run(int partition, long epoch, C content);
     }
 
-    ReplicatedFiles(ClusterStore store, String kind, Supplier<C> empty) {
+    /** @param maxTransfers how many whole files may be read or moved at a time, which bounds the memory of a failover */
+ReplicatedFiles(ClusterStore store, String kind, int maxTransfers, Supplier<C> empty) { this.transfers = Stream.generate(store::newQueue).limit(maxTransfers).toList();
         this.store = store;
         this.kind = kind;
         this.empty = empty;
@@ -64,7 +69,7 @@ final class ReplicatedFiles<C extends FileContent> {
     private ReplicatedFile<C> file(int partition, long epoch) {
         ReplicatedFile<C> file = files.get(partition);
         if (file == null || file.epoch() < epoch) {
-            file = store.open(ReplicaName.file(kind, partition), epoch, empty.get());
+            file = store.open(ReplicaName.file(kind, partition), epoch, transfers.get(partition % transfers.size()), empty.get());
             files.put(partition, file);
         }
         if (file.epoch() > epoch) {

@@ -25,6 +25,7 @@ import java.util.function.Supplier;
  */
 final class ReplicatedLog implements ReplayLog {
     private static final String NAME = "the log";
+private static final int MAX_TRANSFERS = 4;
 private static final int MAX_PARTITIONS = 4096;
 
     private final Vertx vertx;
@@ -38,7 +39,7 @@ private final LongSupplier losses;
     ReplicatedLog(Vertx vertx, ClusterStore store, String stage, HazelcastReplayLog map) {
         this.vertx = vertx;
         this.map = map; this.losses = store.maps()::losses;
-        this.files = new ReplicatedFiles<>(store, stage, Content::new);
+        this.files = new ReplicatedFiles<>(store, stage, MAX_TRANSFERS, Content::new);
     }
 
     @Override
