@@ -85,7 +85,7 @@ final class FaultyCluster implements TestEnvironment {
                         + redis.url(group.toString())
                                 .replace("127.0.0.1", network.observer().host()),
                 "--redis.copy=" + home.resolve("configuration.json")));
-        if (layout == Layout.TWO_ZONES ) {
+        if (layout == Layout.TWO_ZONES) {
             settings.add("--cluster.failure-domain=zone-" + layout.zoneOf(name));
         }
         settings.addAll(

@@ -204,7 +204,7 @@ final class OverlappingFaults {
         }
         String member = waiting.get(waitingSeconds % waiting.size());
         JsonObject preview = postAcceptLoss(member, JsonObject.of());
-JsonArray missing = preview.getJsonArray("missing");
+        JsonArray missing = preview.getJsonArray("missing");
         if (missing == null || !missing.stream().allMatch(name -> destroyed.contains((String) name))) {
             return false;
         }

@@ -53,7 +53,12 @@ record EngineOverview(Node node, Engines engines, PartitionClassifiers classifie
                         describe(version.classes(), version.restingClass(), entry.classes())
                                 .engine(version.engine())
                                 .version(version.name())
-                                .status(later.registry().version(version.engine()).isPresent() ? "running" : "loading"));
+                                .status(
+                                        later.registry()
+                                                        .version(version.engine())
+                                                        .isPresent()
+                                                ? "running"
+                                                : "loading"));
             }
             return reply(byId.values());
         });

@@ -132,7 +132,9 @@ final class UniverseSeed {
         CompanyDirectory directory = node.instruments().companies();
         boolean isValid = universe.report().rejected().keySet().stream().allMatch(RecordVerdict.DUPLICATE::equals);
         boolean removesMissing = isValid && options.feeds().stream().allMatch(Feed::needsInstruments);
-        return node.maps().untilAvailable(() -> directory.published(CompanyDirectory.Source.UNIVERSE)).compose(earlier -> {
+        Future<List<Company>> published =
+                node.maps().untilAvailable(() -> directory.published(CompanyDirectory.Source.UNIVERSE));
+        return published.compose(earlier -> {
             Map<String, Company> kept = new LinkedHashMap<>();
             universe.companies().forEach(company -> kept.put(company.symbol(), company));
             Set<String> gone = universe.delisted().stream()
@@ -154,7 +156,9 @@ final class UniverseSeed {
                         + ". To remove an instrument and its state, list it with the delisted column set to true");
             }
             return replace(gone, universe.instruments())
-                    .compose(symbols -> node.maps().untilAvailable(() -> directory.publish(CompanyDirectory.Source.UNIVERSE, List.copyOf(kept.values())))
+                    .compose(symbols -> node.maps()
+                            .untilAvailable(() ->
+                                    directory.publish(CompanyDirectory.Source.UNIVERSE, List.copyOf(kept.values())))
                             .map(symbols));
         });
     }

@@ -66,7 +66,8 @@ final class ClusterDocument {
                         .put("symbols", new JsonArray(file.symbols())))
                 .toList();
         return new JsonObject()
-                .put("id", report.id()).put("missing", new JsonArray(report.missing()))
+                .put("id", report.id())
+                .put("missing", new JsonArray(report.missing()))
                 .put("lost", new JsonArray(lost))
                 .put("uncertain", report.uncertain())
                 .put("accepted", report.accepted());

@@ -99,7 +99,8 @@ public final class ManagementServer {
 
     private Future<Reply> acceptLoss(ApiRequest request) {
         Field confirm = new Body.LossConfirmation(Fields.of(request.body())).confirm();
-return acceptLoss.apply(confirm.isPresent() ? confirm.text() : "")
+        return acceptLoss
+                .apply(confirm.isPresent() ? confirm.text() : "")
                 .map(Reply::ok)
                 .recover(failure -> Future.failedFuture(
                         failure instanceof StoreUnavailableException

@@ -24,6 +24,12 @@ public record Disk(String id, String member, String domain, String host) {
         return disks.stream().map(Disk::member).distinct().sorted().toList();
     }
 
-/** Names these disks for an operator. */
-public static String describe(Collection<Disk> disks) { return disks.stream().map(disk -> disk.member + " on " + disk.host).distinct().sorted().collect(Collectors.joining(", ")); }
+    /** Names these disks for an operator. */
+    public static String describe(Collection<Disk> disks) {
+        return disks.stream()
+                .map(disk -> disk.member + " on " + disk.host)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
 }

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 /** The disks in use. Each of them stores all metadata, and replicas are placed only on them. */
 public record DiskSet(List<Disk> disks) {
-    private static final Function<Disk, String> HOST = disk -> disk.domain() + '/' + disk.host();
 
     public boolean contains(String id) {
         return disks.stream().anyMatch(disk -> disk.id().equals(id));
@@ -36,7 +35,7 @@ public record DiskSet(List<Disk> disks) {
         Collections.rotate(candidates, file.hashCode());
         List<Disk> chosen = new ArrayList<>();
         Comparator<Disk> best = Comparator.<Disk, Boolean>comparing(disk -> shares(chosen, disk, Disk::domain))
-                .thenComparing(disk -> shares(chosen, disk, HOST))
+                .thenComparing(disk -> shares(chosen, disk, DiskSet::host))
                 .thenComparing(disk -> !disk.id().equals(preferred));
         while (chosen.size() < replicas && !candidates.isEmpty()) {
             chosen.add(Collections.min(candidates, best));
@@ -53,8 +52,12 @@ public record DiskSet(List<Disk> disks) {
         if (inUse.isEmpty() || inUse.size() < placed.size()) {
             return false;
         }
-        return Stream.<Function<Disk, String>>of(Disk::id, Disk::domain, HOST)
+        return Stream.<Function<Disk, String>>of(Disk::id, Disk::domain, DiskSet::host)
                 .allMatch(level -> distinct(inUse, level) >= Math.min(replicas, distinct(disks, level)));
+    }
+
+    private static String host(Disk disk) {
+        return disk.domain() + '/' + disk.host();
     }
 
     private static boolean shares(List<Disk> chosen, Disk disk, Function<Disk, String> level) {

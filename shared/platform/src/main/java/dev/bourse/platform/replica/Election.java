@@ -21,7 +21,9 @@ public record Election(Map<Disk, Vote> votes) {
             .thenComparingLong(Vote::ballot)
             .thenComparingLong(Vote::sequence);
 
-    /** Ignores disks of other clusters and abandoned timelines, whose members exit when they hear from the coordinator. */
+    /**
+     * Ignores disks of other clusters and abandoned timelines, whose members exit when they hear from the coordinator.
+     */
     public Election {
         long cluster = votes.values().stream()
                 .mapToLong(vote -> vote.view().cluster())
@@ -31,8 +33,8 @@ public record Election(Map<Disk, Vote> votes) {
         votes = new LinkedHashMap<>(votes);
         votes.values()
                 .removeIf(vote -> vote.view().cluster() != 0 && vote.view().cluster() != cluster);
-StoreView latest = votes.values().stream().max(LATER).map(Vote::view).orElse(StoreView.NONE);
-votes.values().removeIf(vote -> vote.hasDivergedFrom(latest.timeline()));
+        StoreView latest = votes.values().stream().max(LATER).map(Vote::view).orElse(StoreView.NONE);
+        votes.values().removeIf(vote -> vote.hasDivergedFrom(latest.timeline()));
     }
 
     /** The disk with the latest metadata. Empty in a new cluster. */
@@ -61,7 +63,9 @@ votes.values().removeIf(vote -> vote.hasDivergedFrom(latest.timeline()));
         return Disk.ids(disks(vote -> !vote.damaged()));
     }
 
-    /** The next disk set. Leaving disks stay in it if fewer than {@code minimum} would remain, as in a full shutdown. */
+    /**
+     * The next disk set. Leaving disks stay in it if fewer than {@code minimum} would remain, as in a full shutdown.
+     */
     public DiskSet diskSet(int minimum) {
         List<Disk> staying = disks(vote -> vote.state() == Vote.State.WRITABLE);
         return new DiskSet(staying.size() >= minimum ? staying : writable());

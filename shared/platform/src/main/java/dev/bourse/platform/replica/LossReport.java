@@ -45,12 +45,12 @@ public record LossReport(List<String> missing, List<LostFile> lost, boolean unce
     }
 
     /** A checksum of the consequences, so that an operator confirms exactly what was reported. */
-public String id() {
-List<String> files = lost.stream().map(each -> each.replica().file()).toList();
-return HexFormat.of().toHexDigits((missing + " " + files + " " + uncertain).hashCode());
-}
+    public String id() {
+        List<String> files = lost.stream().map(each -> each.replica().file()).toList();
+        return HexFormat.of().toHexDigits((missing + " " + files + " " + uncertain).hashCode());
+    }
 
-public boolean losesData() {
+    public boolean losesData() {
         return uncertain || !lost.isEmpty();
     }
 

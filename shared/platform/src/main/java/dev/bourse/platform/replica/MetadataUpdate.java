@@ -19,7 +19,7 @@ public record MetadataUpdate(StoreView view, long sequence, boolean snapshot, Li
     }
 
     /** Brings a copy up to this update. Unless this is a snapshot, the copy must have the previous update. */
-public void applyTo(Metadata metadata) {
+    public void applyTo(Metadata metadata) {
         if (snapshot) {
             metadata.restore(changes);
         } else {

@@ -48,7 +48,9 @@ public record StoreView(long cluster, Timeline timeline, boolean forced, List<Di
 
     /** The disks that are not among these. */
     public List<Disk> missing(Set<String> ids) {
-        return diskSets.stream().flatMap(diskSet -> diskSet.without(ids).stream()).toList();
+        return diskSets.stream()
+                .flatMap(diskSet -> diskSet.without(ids).stream())
+                .toList();
     }
 
     /** Whether the other disks could have formed a quorum and acknowledged data. */

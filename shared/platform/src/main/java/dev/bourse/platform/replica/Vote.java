@@ -10,14 +10,15 @@ package dev.bourse.platform.replica;
  */
 public record Vote(State state, boolean damaged, long promised, long ballot, long sequence, StoreView view) {
     /**
- * Whether this disk kept working after the fork of a timeline, and so has acknowledged data that the timeline lacks. One update may merely have been in flight.
- */
-public boolean hasDivergedFrom(StoreView.Timeline later) {
-long own = view.timeline().id();
-return own < later.id() && own >= later.parent() && !later.includes(own, sequence - 1);
-}
+     * Whether this disk kept working after the fork of a timeline, and so has acknowledged data that the timeline
+     * lacks. One update may merely have been in flight.
+     */
+    public boolean hasDivergedFrom(StoreView.Timeline later) {
+        long own = view.timeline().id();
+        return own < later.id() && own >= later.parent() && !later.includes(own, sequence - 1);
+    }
 
-/** Whether a disk can be written, and wants to be. */
+    /** Whether a disk can be written, and wants to be. */
     public enum State {
         WRITABLE,
         LEAVING,

@@ -72,14 +72,14 @@ class ClusterStoreIT {
         // Its files are intact, but outdated.
         start("x-a");
         await().until(() -> !store("x-a").waiting().isEmpty());
-        assertThat(acceptLoss("x-a"))
-                .isEqualTo(new LossReport(List.of("x-c", "y-b"), List.of(), true, true));
+        assertThat(acceptLoss("x-a")).isEqualTo(new LossReport(List.of("x-c", "y-b"), List.of(), true, true));
         agree();
         assertThat(node("x-a").maps().losses()).isOne();
         assertContinuesAfter("x-a", 3, 1);
 
-start("y-b");
-await().until(() -> node("y-b").telemetry().health().liveness().toString().contains("has given up"));
+        start("y-b");
+        await().until(() ->
+                node("y-b").telemetry().health().liveness().toString().contains("has given up"));
     }
 
     @Test
@@ -89,8 +89,7 @@ await().until(() -> node("y-b").telemetry().health().liveness().toString().conta
         kill("x-a");
         await().until(() -> store("y-b").waiting().toString().contains("x-a"));
 
-        assertThat(acceptLoss("y-b"))
-                .isEqualTo(new LossReport(List.of("x-a"), List.of(), false, true));
+        assertThat(acceptLoss("y-b")).isEqualTo(new LossReport(List.of("x-a"), List.of(), false, true));
         kill("y-b");
         start("y-b");
         agree();
@@ -127,9 +126,7 @@ await().until(() -> node("y-b").telemetry().health().liveness().toString().conta
         startAll("x-a");
 
         assertThatThrownBy(() -> node("x-a").logs().ticks().open(0, 2).await()).hasMessageContaining("is damaged");
-        assertThat(acceptLoss("x-a").lost())
-                .map(lost -> lost.replica().file())
-                .containsExactly("ticks-0");
+        assertThat(acceptLoss("x-a").lost()).map(lost -> lost.replica().file()).containsExactly("ticks-0");
         assertThat(eventually(() -> node("x-a").logs().ticks().open(0, 9)).last())
                 .isEqualTo(LostLog.afterAcceptedLoss(1));
     }
@@ -144,15 +141,16 @@ await().until(() -> node("y-b").telemetry().health().liveness().toString().conta
                 Files.copy(zip, file);
             }
         }
-        cluster = cluster.with("log.folders", "2"); start("a");
-// With this minimum, a test node does not wait for the cluster.
-cluster = cluster.with("cluster.minimum", "3");
-start("empty");
-await().until(() -> store("a").waiting().toString().contains("these are empty: empty"));
-kill("empty");
-cluster = cluster.with("cluster.minimum", "0");
-start("b");
-agree();
+        cluster = cluster.with("log.folders", "2");
+        start("a");
+        // With this minimum, a test node does not wait for the cluster.
+        cluster = cluster.with("cluster.minimum", "3");
+        start("empty");
+        await().until(() -> store("a").waiting().toString().contains("these are empty: empty"));
+        kill("empty");
+        cluster = cluster.with("cluster.minimum", "0");
+        start("b");
+        agree();
 
         assertThat(node("a").instruments().universe().bySymbol("ACME")).isPresent();
         assertContinuesAfter("a", 3, 2);
@@ -192,12 +190,12 @@ agree();
     }
 
     private LossReport acceptLoss(String name) {
-LossReport report = store(name).acceptLoss("0badc0de").await();
-assertThat(report.accepted()).as("with the id of another report").isFalse();
-return store(name).acceptLoss(report.id()).await();
-}
+        LossReport report = store(name).acceptLoss("0badc0de").await();
+        assertThat(report.accepted()).as("with the id of another report").isFalse();
+        return store(name).acceptLoss(report.id()).await();
+    }
 
-private void agree() {
+    private void agree() {
         nodes.values().forEach(node -> node.membership().agree().await());
     }
 

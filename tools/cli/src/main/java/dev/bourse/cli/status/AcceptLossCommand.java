@@ -43,8 +43,11 @@ public final class AcceptLossCommand implements Callable<Integer> {
     @Mixin
     private ManagementPort process = new ManagementPort();
 
-    @Option(names = "--confirm", paramLabel = "ID", description = "Accept the report with this ID, if it is still accurate.")
-private String confirm = "";
+    @Option(
+            names = "--confirm",
+            paramLabel = "ID",
+            description = "Accept the report with this ID, if it is still accurate.")
+    private String confirm = "";
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -54,7 +57,9 @@ private String confirm = "";
                 .header("Authorization", "Bearer " + System.getenv().getOrDefault("BOURSE_MANAGEMENT_TOKEN", ""))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(
-                        confirm.isEmpty() ? "{}" : JsonObject.of("confirm", confirm).encode()))
+                        confirm.isEmpty()
+                                ? "{}"
+                                : JsonObject.of("confirm", confirm).encode()))
                 .build();
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
@@ -79,19 +84,20 @@ private String confirm = "";
                     + ". Symbols: " + join(lost.getJsonArray("symbols")));
         }
         if (report.getBoolean("uncertain")) {
-            lines.add(
-                    "These members were a majority. If they kept running without the others," + " everything that they acknowledged in that time is lost.");
+            lines.add("These members were a majority. If they kept running without the others,"
+                    + " everything that they acknowledged in that time is lost.");
         }
         lines.add(lines.size() == 1 ? "No data is lost." : "All signal cursors expire.");
         if (report.getBoolean("accepted")) {
             lines.add("Accepted. Move the missing directories aside before their members start again.");
-} else if (confirmed.equals(report.getString("id"))) {
-lines.add("Nothing was changed, because the pipeline is not waiting for a member.");
-} else {
-lines.add("Nothing was changed" + (confirmed.isEmpty() ? "." : ", because this is a different report."));
-lines.add("If the pipeline is waiting and the members cannot return, make sure that they are stopped," + " and repeat this command with --confirm=" + report.getString("id"));
-}
-return lines;
+        } else if (confirmed.equals(report.getString("id"))) {
+            lines.add("Nothing was changed, because the pipeline is not waiting for a member.");
+        } else {
+            lines.add("Nothing was changed" + (confirmed.isEmpty() ? "." : ", because this is a different report."));
+            lines.add("If the pipeline is waiting and the members cannot return, make sure that they are stopped,"
+                    + " and repeat this command with --confirm=" + report.getString("id"));
+        }
+        return lines;
     }
 
     private static String join(JsonArray names) {

@@ -37,8 +37,10 @@ final class EngineSurvey {
                                     .toList())
                             .map(statuses -> byEngine(statuses.list()))
                             .map(statuses -> byEngine(members.list()).entrySet().stream()
-                                    .map(engine ->
-                                            merge(engine.getValue(), statuses.getOrDefault(engine.getKey(), List.of()), partitions))
+                                    .map(engine -> merge(
+                                            engine.getValue(),
+                                            statuses.getOrDefault(engine.getKey(), List.of()),
+                                            partitions))
                                     .toList());
                 });
     }
@@ -50,7 +52,8 @@ final class EngineSurvey {
                 .collect(Collectors.groupingBy(Api.AnalysisEngine::engine, TreeMap::new, Collectors.toList()));
     }
 
-    private static Api.AnalysisEngine merge(List<Api.AnalysisEngine> parts, List<Api.AnalysisEngine> statuses, int partitions) {
+    private static Api.AnalysisEngine merge(
+            List<Api.AnalysisEngine> parts, List<Api.AnalysisEngine> statuses, int partitions) {
         Api.AnalysisEngine merged = parts.getFirst();
         for (Api.EngineClass each : merged.classes()) {
             each.symbols(parts.stream()
@@ -63,10 +66,14 @@ final class EngineSurvey {
         List<Api.AnalysisEngine> current = statuses.stream()
                 .filter(status -> status.version().equals(merged.version()))
                 .toList();
-        String worst = current.stream().map(Api.AnalysisEngine::status).max(Comparator.comparingInt(BEST_TO_WORST::indexOf)).orElse("loading");
-// Partitions start to use an engine a moment after it is loaded, and it sees none of their ticks until then.
-boolean everywhere = parts.size() == partitions && parts.stream().noneMatch(part -> "loading".equals(part.json().getString("status")));
-return merged.status(worst.equals("running") && !everywhere ? "loading" : worst)
+        String worst = current.stream()
+                .map(Api.AnalysisEngine::status)
+                .max(Comparator.comparingInt(BEST_TO_WORST::indexOf))
+                .orElse("loading");
+        // Partitions start to use an engine a moment after it is loaded, and it sees none of their ticks until then.
+        boolean everywhere = parts.size() == partitions
+                && parts.stream().noneMatch(part -> "loading".equals(part.json().getString("status")));
+        return merged.status(worst.equals("running") && !everywhere ? "loading" : worst)
                 .details(current.stream()
                         .flatMap(status -> status.details().stream())
                         .distinct()

@@ -159,9 +159,8 @@ public final class HazelcastOwnership implements Ownership {
                         vertx.getOrCreateContext(),
                         () -> participantMap.setAsync(participant(group), standing()))
                 // If the cluster is unavailable, participate() registers this process later.
-                .recover(failure -> failure instanceof HazelcastException
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(failure))
+                .recover(failure ->
+                        failure instanceof HazelcastException ? Future.succeededFuture() : Future.failedFuture(failure))
                 .onSuccess(known -> share.check());
     }
 

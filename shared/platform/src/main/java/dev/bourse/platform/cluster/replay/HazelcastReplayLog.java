@@ -117,9 +117,11 @@ public final class HazelcastReplayLog implements ReplayLog {
     }
 
     /** Frees the memory of a log. */
-public Future<Void> delete(int partition) { return calls.call(() -> map.removeAsync(partition)).mapEmpty(); }
+    public Future<Void> delete(int partition) {
+        return calls.call(() -> map.removeAsync(partition)).mapEmpty();
+    }
 
-private <R> Future<R> submit(int partition, EntryProcessor<Integer, PartitionLog, R> processor) {
+    private <R> Future<R> submit(int partition, EntryProcessor<Integer, PartitionLog, R> processor) {
         return calls.call(() -> map.submitToKey(partition, processor));
     }
 }

@@ -178,7 +178,8 @@ public final class ClusterStore {
         StoreView view = metadata.view();
         return coordinatorFailure.isEmpty()
                 && Disk.ids(view.diskSet().disks()).equals(Disk.ids(peers.disks()))
-                && metadata.placements().stream().allMatch(file -> view.diskSet().isWellPlaced(file.disks(), replicas));
+                && metadata.placements().stream()
+                        .allMatch(file -> view.diskSet().isWellPlaced(file.disks(), replicas));
     }
 
     /** The disks that store data now. */
@@ -207,11 +208,12 @@ public final class ClusterStore {
     }
 
     /**
- * Reports what is lost without the unreachable disks.
- *
- * @param confirm empty, or the {@link LossReport#id} of an earlier report. If that is still accurate, the cluster continues without those disks
- */
-public Future<LossReport> acceptLoss(String confirm) {
+     * Reports what is lost without the unreachable disks.
+     *
+     * @param confirm empty, or the {@link LossReport#id} of an earlier report. If that is still accurate, the cluster
+     *     continues without those disks
+     */
+    public Future<LossReport> acceptLoss(String confirm) {
         return onContext(() -> peers.askCoordinator(
                 Coordinator.ACCEPT_LOSS, new Coordinator.AcceptLoss(confirm), LossReport.class, Peers.SCAN_MILLIS));
     }
@@ -245,9 +247,12 @@ public Future<LossReport> acceptLoss(String confirm) {
                         .toList();
     }
 
-    <C extends FileContent> ReplicatedFile<C> open(String file, long epoch, SerialQueue transfers, C content) { return new ReplicatedFile<>(context, peers, metadata, file, epoch, replicas, transfers, content); }
+    <C extends FileContent> ReplicatedFile<C> open(String file, long epoch, SerialQueue transfers, C content) {
+        return new ReplicatedFile<>(context, peers, metadata, file, epoch, replicas, transfers, content);
+    }
 
-SerialQueue newQueue() { return new SerialQueue(context);
+    SerialQueue newQueue() {
+        return new SerialQueue(context);
     }
 
     <C extends FileContent> Future<C> read(String file, C content) {
@@ -276,7 +281,9 @@ SerialQueue newQueue() { return new SerialQueue(context);
         return Future.fromCompletionStage(result, vertx.getOrCreateContext());
     }
 
-private Optional<Vote> metadataOnDisk() throws IOException { return disk.isEmpty() ? Optional.empty() : Optional.of(disk.get().prepare(0)); }
+    private Optional<Vote> metadataOnDisk() throws IOException {
+        return disk.isEmpty() ? Optional.empty() : Optional.of(disk.get().prepare(0));
+    }
 
     private boolean isNeeded() {
         return metadata.view().diskSet().contains(peers.ownDisk())
@@ -335,7 +342,7 @@ private Optional<Vote> metadataOnDisk() throws IOException { return disk.isEmpty
             Placement placement = metadata.placement(replica.file());
             return !placement.disks().isEmpty() && replica.isSupersededBy(placement.replica());
         });
-        
+
         return null;
     }
 

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the metadata while this process is the oldest member with a disk. Each update goes to every disk in the
- * disk set. If one fails, or disks come and go, the coordinator runs an election and starts a new term with the disks
- * that respond. Ballots keep this safe even if several members believe that they are the oldest. Used on the store's
+ * Writes the metadata while this process is the oldest member with a disk. Each update goes to every disk in the disk
+ * set. If one fails, or disks come and go, the coordinator runs an election and starts a new term with the disks that
+ * respond. Ballots keep this safe even if several members believe that they are the oldest. Used on the store's
  * context.
  */
 final class Coordinator {
@@ -93,7 +93,12 @@ final class Coordinator {
     Future<?> start() {
         return Future.all(
                 peers.serve(COMMIT, Commit.class, this::enqueue),
-                peers.serve(ACCEPT_LOSS, AcceptLoss.class, request -> request.confirm().isEmpty() ? acceptLoss("") : queue.add(() -> acceptLoss(request.confirm()))));
+                peers.serve(
+                        ACCEPT_LOSS,
+                        AcceptLoss.class,
+                        request -> request.confirm().isEmpty()
+                                ? acceptLoss("")
+                                : queue.add(() -> acceptLoss(request.confirm()))));
     }
 
     /** Requests that arrive during a write share the next one. */
@@ -210,10 +215,11 @@ final class Coordinator {
                     return (confirm.isEmpty() ? Future.succeededFuture(survey) : prepare(survey, ballot))
                             .compose(election -> load(election, ballot)
                                     .compose(next -> assess(election, next)
-                                            .compose(report -> confirm.equals(report.id()) && (report.losesData() || !running)
-                                                    ? next.force(election, report)
-                                                            .map(report.accept())
-                                                    : Future.succeededFuture(report))));
+                                            .compose(report ->
+                                                    confirm.equals(report.id()) && (report.losesData() || !running)
+                                                            ? next.force(election, report)
+                                                                    .map(report.accept())
+                                                            : Future.succeededFuture(report))));
                 });
     }
 

@@ -51,10 +51,13 @@ final class LegacyFolder {
 
     /** The first metadata of a cluster: each file from its highest epoch, and each map from its latest copy. */
     static List<MapChange> merge(Map<Disk, Converted> disks, int expectedDisks) {
-List<Disk> empty = disks.keySet().stream().filter(disk -> Objects.requireNonNull(disks.get(disk)).maps().isEmpty()).toList();
-if (empty.size() < disks.size() && disks.size() - empty.size() < expectedDisks) {
-throw new StoreUnavailableException("waiting for " + expectedDisks + " directories of release 0.4.0 (log.folders), but these are empty: " + Disk.describe(empty));
-}
+        List<Disk> empty = disks.keySet().stream()
+                .filter(disk -> Objects.requireNonNull(disks.get(disk)).maps().isEmpty())
+                .toList();
+        if (empty.size() < disks.size() && disks.size() - empty.size() < expectedDisks) {
+            throw new StoreUnavailableException("waiting for " + expectedDisks
+                    + " directories of release 0.4.0 (log.folders), but these are empty: " + Disk.describe(empty));
+        }
         Map<String, Placement> placements = new TreeMap<>();
         Map<String, MapFile> maps = new TreeMap<>();
         disks.forEach((disk, converted) -> {

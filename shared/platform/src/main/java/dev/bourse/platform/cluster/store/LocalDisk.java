@@ -52,10 +52,11 @@ public final class LocalDisk {
     private volatile Optional<String> failure = Optional.empty();
     private volatile boolean leaving;
 
-/** Deleted since the failure. Used by one cleanup at a time. */
-private long freedBytes;
+    /** Deleted since the failure. Used by one cleanup at a time. */
+    private long freedBytes;
 
-    private interface Operation<T> { T run() throws IOException;
+    private interface Operation<T> {
+        T run() throws IOException;
     }
 
     LocalDisk(Path folder, String id) {
@@ -131,14 +132,18 @@ private long freedBytes;
                 .putLong(write.index())
                 .put(write.record())
                 .array();
-        monitored(() -> { if (write.index() == 0 && !isMetadata) {
+        monitored(() -> {
+            if (write.index() == 0 && !isMetadata) {
                 PrivateFiles.open(path(replica, OPEN), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                         .close();
             }
             if (write.snapshot()) {
                 RecordFile.create(path(replica, ""), List.of(record)).close();
             } else {
-                RecordFile.appendDurably(path(replica, ""), record); } return record; });
+                RecordFile.appendDurably(path(replica, ""), record);
+            }
+            return record;
+        });
         if (isMetadata ? highest(PROMISE) > replica.version() : isSealed(replica)) {
             throw new IOException(replica + " has a newer writer");
         }
@@ -194,9 +199,9 @@ private long freedBytes;
     Vote prepare(long ballot) throws IOException {
         if (ballot > 0 && failure.isEmpty()) {
             Path promise = path(new ReplicaName(PROMISE, ballot, 0), "");
-                PrivateFiles.open(promise, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
-                        .close();
-                AtomicFiles.force(directory.resolve(METADATA));
+            PrivateFiles.open(promise, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
+                    .close();
+            AtomicFiles.force(directory.resolve(METADATA));
         }
         long accepted = highest(METADATA);
         long promised = Math.max(accepted, highest(PROMISE));
@@ -223,40 +228,53 @@ private long freedBytes;
         return new DiskRequest.Done();
     }
 
-/**
- * Deletes obsolete replicas, and clears {@link #failure} if the disk works again. The space that the deletions free
- * does not count, because the returning replicas would fill it again.
- */
-void cleanUp(Predicate<ReplicaName> obsolete) throws IOException {
-if (failure.isEmpty()) { delete(obsolete); return; }
-for (ReplicaName replica : names().filter(obsolete).toList()) {
-freedBytes += Files.exists(path(replica, "")) ? Files.size(path(replica, "")) : 0;
-}
-delete(obsolete);
-Path probe = directory.resolve("probe");
-try (FileChannel out = PrivateFiles.open(probe, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-while (out.position() < freedBytes + PROBE_BYTES) { out.write(ByteBuffer.allocate(1 << 20)); }
-out.force(true);
-} finally { Files.deleteIfExists(probe); }
-prepare(0);
-freedBytes = 0;
-failure = Optional.empty();
-LOG.info("{} can be written again", directory);
-}
+    /**
+     * Deletes obsolete replicas, and clears {@link #failure} if the disk works again. The space that the deletions free
+     * does not count, because the returning replicas would fill it again.
+     */
+    void cleanUp(Predicate<ReplicaName> obsolete) throws IOException {
+        if (failure.isEmpty()) {
+            delete(obsolete);
+            return;
+        }
+        for (ReplicaName replica : names().filter(obsolete).toList()) {
+            freedBytes += Files.exists(path(replica, "")) ? Files.size(path(replica, "")) : 0;
+        }
+        delete(obsolete);
+        Path probe = directory.resolve("probe");
+        try (FileChannel out = PrivateFiles.open(probe, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            while (out.position() < freedBytes + PROBE_BYTES) {
+                out.write(ByteBuffer.allocate(1 << 20));
+            }
+            out.force(true);
+        } finally {
+            Files.deleteIfExists(probe);
+        }
+        prepare(0);
+        freedBytes = 0;
+        failure = Optional.empty();
+        LOG.info("{} can be written again", directory);
+    }
 
-    private <T> T monitored(Operation<T> operation) throws IOException { try { return operation.run();
+    private <T> T monitored(Operation<T> operation) throws IOException {
+        try {
+            return operation.run();
         } catch (NoSuchFileException | FileAlreadyExistsException | ClosedChannelException notTheDisk) {
             throw notTheDisk;
         } catch (IOException unwritable) {
             fail(FileFailures.message(unwritable));
-throw unwritable; } }
+            throw unwritable;
+        }
+    }
 
-/** Marks the disk as unwritable until {@link #cleanUp} finds that it works. Does not block. */
-void fail(String cause) {
-String reason = "cannot write to " + directory + ": " + cause;
-if (failure.isEmpty()) { LOG.error("{}. Other members will take over this member's partitions and replicas", reason); }
-failure = Optional.of(reason);
-}
+    /** Marks the disk as unwritable until {@link #cleanUp} finds that it works. Does not block. */
+    void fail(String cause) {
+        String reason = "cannot write to " + directory + ": " + cause;
+        if (failure.isEmpty()) {
+            LOG.error("{}. Other members will take over this member's partitions and replicas", reason);
+        }
+        failure = Optional.of(reason);
+    }
 
     private long highest(String file) throws IOException {
         return files(directory.resolve(METADATA)).stream()

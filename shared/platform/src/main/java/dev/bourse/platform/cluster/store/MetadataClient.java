@@ -38,7 +38,7 @@ final class MetadataClient {
     private @Nullable Future<List<Integer>> nextBatch;
     private volatile StoreView view = StoreView.NONE;
     private Optional<Vote> onDisk = Optional.empty();
-private long cluster;
+    private long cluster;
     private long sequence;
 
     /**
@@ -56,7 +56,9 @@ private long cluster;
     }
 
     /** @param stored what this member's disk has */
-Future<Void> start(Vertx vertx, Optional<Vote> stored) { onDisk = stored; cluster = stored.map(vote -> vote.view().cluster()).orElse(0L);
+    Future<Void> start(Vertx vertx, Optional<Vote> stored) {
+        onDisk = stored;
+        cluster = stored.map(vote -> vote.view().cluster()).orElse(0L);
         return vertx.eventBus()
                 .<byte[]>consumer(Coordinator.UPDATES, message -> applyIfNext(MetadataUpdate.decode(message.body())))
                 .completion();
@@ -138,9 +140,11 @@ Future<Void> start(Vertx vertx, Optional<Vote> stored) { onDisk = stored; cluste
         if (timeline.id() < view.timeline().id()) {
             throw new StoreUnavailableException("waiting for the oldest member to learn of an accepted loss");
         }
-        if (onDisk.filter(vote -> vote.hasDivergedFrom(timeline)).isPresent()) { throw stop("log.folder has data that an operator has given up with accept-loss."
- + " Move it aside, and start this member with an empty directory"); }
-if (sequence > 0 && !timeline.includes(view.timeline().id(), sequence)) {
+        if (onDisk.filter(vote -> vote.hasDivergedFrom(timeline)).isPresent()) {
+            throw stop("log.folder has data that an operator has given up with accept-loss."
+                    + " Move it aside, and start this member with an empty directory");
+        }
+        if (sequence > 0 && !timeline.includes(view.timeline().id(), sequence)) {
             throw stop("this process has seen data that an operator has given up, and must be restarted");
         }
         if (snapshot.sequence() > sequence) {

@@ -35,8 +35,8 @@ final class Peers {
 
     private static final String DISK = "store.disk.";
     private static final int HUNG_SECONDS = 10;
-private static final String HUNG = "the disk has not responded for " + HUNG_SECONDS + " s";
-private static final int BYTES_PER_MILLI = 1_000;
+    private static final String HUNG = "the disk has not responded for " + HUNG_SECONDS + " s";
+    private static final int BYTES_PER_MILLI = 1_000;
 
     private final Vertx vertx;
     private final Cluster cluster;
@@ -49,9 +49,9 @@ private static final int BYTES_PER_MILLI = 1_000;
     private volatile List<Peer> members = List.of();
 
     /** The writes and votes that the local disk is working on, with the number of checks that each has outlasted. */
-private final Map<Future<?>, Integer> running = new LinkedHashMap<>();
+    private final Map<Future<?>, Integer> running = new LinkedHashMap<>();
 
-record Peer(String node, Disk disk) {}
+    record Peer(String node, Disk disk) {}
 
     private record Envelope(DiskRequest request) {}
 
@@ -63,7 +63,8 @@ record Peer(String node, Disk disk) {}
         this.workers = vertx.createSharedWorkerExecutor("log", Logs.DISK_THREADS);
     }
 
-    Future<Void> start() { local.ifPresent(this::watch);
+    Future<Void> start() {
+        local.ifPresent(this::watch);
         refresh();
         return local.isEmpty() ? Future.succeededFuture() : serve(DISK, Envelope.class, sent -> handle(sent.request()));
     }
@@ -169,22 +170,31 @@ record Peer(String node, Disk disk) {}
                 .completion();
     }
 
-/** Whether the local disk is stuck in a request. */
-boolean isDiskHung() { return running.values().stream().anyMatch(checks -> checks >= HUNG_SECONDS); }
+    /** Whether the local disk is stuck in a request. */
+    boolean isDiskHung() {
+        return running.values().stream().anyMatch(checks -> checks >= HUNG_SECONDS);
+    }
 
-/** Counts checks instead of time, so that a pause of this process is not blamed on the disk. */
-private void watch(LocalDisk disk) {
-running.replaceAll((request, checks) -> checks + 1);
-if (isDiskHung()) { disk.fail(HUNG); }
-vertx.setTimer(1_000, due -> watch(disk));
-}
+    /** Counts checks instead of time, so that a pause of this process is not blamed on the disk. */
+    private void watch(LocalDisk disk) {
+        running.replaceAll((request, checks) -> checks + 1);
+        if (isDiskHung()) {
+            disk.fail(HUNG);
+        }
+        vertx.setTimer(1_000, due -> watch(disk));
+    }
 
-private Future<Object> handle(DiskRequest request) {
-if (isDiskHung()) { return Future.failedFuture(HUNG); }
-Future<Object> response = workers.executeBlocking(() -> local.orElseThrow().handle(request), false);
-if (request instanceof DiskRequest.Write || request instanceof DiskRequest.Prepare) { running.put(response, 0); }
-return response.andThen(done -> running.remove(response));
-}
+    private Future<Object> handle(DiskRequest request) {
+        if (isDiskHung()) {
+            return Future.failedFuture(HUNG);
+        }
+        Future<Object> response =
+                workers.executeBlocking(() -> local.orElseThrow().handle(request), false);
+        if (request instanceof DiskRequest.Write || request instanceof DiskRequest.Prepare) {
+            running.put(response, 0);
+        }
+        return response.andThen(done -> running.remove(response));
+    }
 
     private <R> Future<R> send(Peer peer, String address, Object request, Class<R> type, long timeoutMillis) {
         Promise<R> response = Promise.promise();

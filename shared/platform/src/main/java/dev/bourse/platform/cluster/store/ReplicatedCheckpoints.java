@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Stores a group's checkpoints in replicated files. */
 final class ReplicatedCheckpoints implements CheckpointStore {
     private static final String NAME = "the checkpoints";
-private static final int MAX_TRANSFERS = 2;
+    private static final int MAX_TRANSFERS = 2;
 
     private final ReplicatedFiles<Content> files;
 

@@ -38,14 +38,22 @@ final class ReplicatedFile<C extends FileContent> {
     private final C content;
     private final long id = Jitter.random().nextLong(1, Long.MAX_VALUE);
     private final SerialQueue queue;
-private final SerialQueue transfers;
+    private final SerialQueue transfers;
     private boolean loaded;
 
     /** Null while the disks may lack some of the content. */
     private @Nullable ReplicaWriter writer;
 
     ReplicatedFile(
-            Context context, Peers peers, MetadataClient metadata, String name, long epoch, int replicas, SerialQueue transfers, C content) { this.transfers = transfers;
+            Context context,
+            Peers peers,
+            MetadataClient metadata,
+            String name,
+            long epoch,
+            int replicas,
+            SerialQueue transfers,
+            C content) {
+        this.transfers = transfers;
         this.vertx = context.owner();
         this.queue = new SerialQueue(context);
         this.peers = peers;
@@ -101,9 +109,10 @@ private final SerialQueue transfers;
                     new StoreUnavailableException(ClusterStore.describeMissing(List.of(placement()))));
         }
         Placement claim = placement().claim(epoch, id);
-return commit(claim)
+        return commit(claim)
                 .compose(claimed -> claimed && placement().writer() == id
-                        ? transfers.add(() -> read(peers, claim, true, content))
+                        ? transfers
+                                .add(() -> read(peers, claim, true, content))
                                 .andThen(done -> loaded = done.succeeded())
                                 .mapEmpty()
                         : load());
@@ -130,7 +139,8 @@ return commit(claim)
                     name, previous.version() + 1, Jitter.random().nextLong());
             List<Disk> disks = metadata.view().diskSet().place(name, peers.ownDisk(), replicas);
             ReplicaWriter created = new ReplicaWriter(peers, next, content::snapshot);
-            return transfers.add(() -> created.writeSnapshot(disks))
+            return transfers
+                    .add(() -> created.writeSnapshot(disks))
                     .onFailure(failed -> peers.askAny(disks, new DiskRequest.Discard(next), DiskRequest.Done.class))
                     // An earlier attempt that timed out can still have committed, which makes this version garbage.
                     .compose(written -> placement().replica().equals(previous)

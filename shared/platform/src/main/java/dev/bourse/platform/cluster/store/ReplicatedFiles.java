@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class ReplicatedFiles<C extends FileContent> {
     private final ClusterStore store;
     private final String kind;
-private final List<SerialQueue> transfers;
+    private final List<SerialQueue> transfers;
     private final Supplier<C> empty;
     private final Map<Integer, ReplicatedFile<C>> files = new TreeMap<>();
 
@@ -25,8 +25,11 @@ private final List<SerialQueue> transfers;
         Future<Void> run(int partition, long epoch, C content);
     }
 
-    /** @param maxTransfers how many whole files may be read or moved at a time, which bounds the memory of a failover */
-ReplicatedFiles(ClusterStore store, String kind, int maxTransfers, Supplier<C> empty) { this.transfers = Stream.generate(store::newQueue).limit(maxTransfers).toList();
+    /**
+     * @param maxTransfers how many whole files may be read or moved at a time, which bounds the memory of a failover
+     */
+    ReplicatedFiles(ClusterStore store, String kind, int maxTransfers, Supplier<C> empty) {
+        this.transfers = Stream.generate(store::newQueue).limit(maxTransfers).toList();
         this.store = store;
         this.kind = kind;
         this.empty = empty;
@@ -69,7 +72,8 @@ ReplicatedFiles(ClusterStore store, String kind, int maxTransfers, Supplier<C> e
     private ReplicatedFile<C> file(int partition, long epoch) {
         ReplicatedFile<C> file = files.get(partition);
         if (file == null || file.epoch() < epoch) {
-            file = store.open(ReplicaName.file(kind, partition), epoch, transfers.get(partition % transfers.size()), empty.get());
+            file = store.open(
+                    ReplicaName.file(kind, partition), epoch, transfers.get(partition % transfers.size()), empty.get());
             files.put(partition, file);
         }
         if (file.epoch() > epoch) {

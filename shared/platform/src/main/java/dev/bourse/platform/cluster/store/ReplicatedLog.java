@@ -25,12 +25,12 @@ import java.util.function.Supplier;
  */
 final class ReplicatedLog implements ReplayLog {
     private static final String NAME = "the log";
-private static final int MAX_TRANSFERS = 4;
-private static final int MAX_PARTITIONS = 4096;
+    private static final int MAX_TRANSFERS = 4;
+    private static final int MAX_PARTITIONS = 4096;
 
     private final Vertx vertx;
     private final HazelcastReplayLog map;
-private final LongSupplier losses;
+    private final LongSupplier losses;
     private final ReplicatedFiles<Content> files;
 
     /** @param maxBytes the size to which the oldest entries are dropped */
@@ -38,7 +38,8 @@ private final LongSupplier losses;
 
     ReplicatedLog(Vertx vertx, ClusterStore store, String stage, HazelcastReplayLog map) {
         this.vertx = vertx;
-        this.map = map; this.losses = store.maps()::losses;
+        this.map = map;
+        this.losses = store.maps()::losses;
         this.files = new ReplicatedFiles<>(store, stage, MAX_TRANSFERS, Content::new);
     }
 
@@ -118,15 +119,20 @@ private final LongSupplier losses;
     }
 
     /** An accepted loss changes the keys, because the map may still have entries that were given up. */
-private int key(int partition) { return Math.toIntExact(losses.getAsLong() * MAX_PARTITIONS + partition); }
+    private int key(int partition) {
+        return Math.toIntExact(losses.getAsLong() * MAX_PARTITIONS + partition);
+    }
 
-private Future<LogHead> install(int partition, long epoch, Content content) {
-if (key(partition) >= MAX_PARTITIONS) { map.delete(key(partition) - MAX_PARTITIONS); }
-        return map.install(key(partition), epoch, content.snapshot(), content.isNew).onSuccess(head -> {
-            content.isNew = false;
-            content.served = head.last();
-            content.servedBytes = head.bytes();
-        });
+    private Future<LogHead> install(int partition, long epoch, Content content) {
+        if (key(partition) >= MAX_PARTITIONS) {
+            map.delete(key(partition) - MAX_PARTITIONS);
+        }
+        return map.install(key(partition), epoch, content.snapshot(), content.isNew)
+                .onSuccess(head -> {
+                    content.isNew = false;
+                    content.served = head.last();
+                    content.servedBytes = head.bytes();
+                });
     }
 
     private <T> Future<T> whenInstalled(int partition, Supplier<Future<Optional<T>>> read) {
