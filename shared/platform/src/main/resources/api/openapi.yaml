@@ -4417,7 +4417,7 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Document'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/cluster/accept-loss:
+  /v1/cluster/acceptLoss:
     x-group: management
     servers: [{url: "http://localhost:9080", description: The management port of each process}]
     post:
@@ -8274,6 +8274,7 @@ components:
       additionalProperties: false
       properties:
         confirm: {type: string, pattern: '^[0-9a-f]{8}$', description: the id of the report to accept}
+      examples: [{confirm: 5f0c91ae}]
     NewClusterInstrument:
       type: object
       additionalProperties: false

@@ -225,7 +225,7 @@ final class OverlappingFaults {
         String body = request.encode();
         Response response = HttpProbe.send(
                 "POST",
-                cluster.management(member) + "/v1/cluster/accept-loss",
+                cluster.management(member) + "/v1/cluster/acceptLoss",
                 FaultyCluster.TOKEN,
                 body,
                 REACTION_SECONDS * 1_000);

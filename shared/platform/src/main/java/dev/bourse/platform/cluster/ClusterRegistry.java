@@ -102,7 +102,7 @@ public final class ClusterRegistry {
                 : Future.succeededFuture(Optional.empty());
     }
 
-    /** The response to {@code POST /v1/cluster/accept-loss}, see {@link ClusterStore#acceptLoss}. */
+    /** The response to {@code POST /v1/cluster/acceptLoss}, see {@link ClusterStore#acceptLoss}. */
     public Future<JsonObject> acceptLoss(String confirm) {
         return store.map(cluster -> cluster.acceptLoss(confirm))
                 .orElseGet(() -> Future.succeededFuture(LossReport.NONE))

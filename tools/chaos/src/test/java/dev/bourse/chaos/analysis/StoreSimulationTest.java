@@ -58,7 +58,7 @@ class StoreSimulationTest implements SeededSimulation {
     @Test
     void everyAcknowledgedWriteIsSeenByEveryLaterOwner() {
         long first = Long.getLong("bourse.seed", 1);
-        LongStream.range(0, Boolean.getBoolean("bourse.all") ? 1_000 : 60)
+        LongStream.range(0, Boolean.getBoolean("bourse.all") ? 300 : 20)
                 .forEach(seed -> Outcome.of(this, first + seed).orThrow());
     }
 

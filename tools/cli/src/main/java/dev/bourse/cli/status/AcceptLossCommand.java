@@ -51,7 +51,7 @@ public final class AcceptLossCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(process.find().address().resolve("/v1/cluster/accept-loss"))
+        HttpRequest request = HttpRequest.newBuilder(process.find().address().resolve("/v1/cluster/acceptLoss"))
                 .version(HttpClient.Version.HTTP_1_1)
                 .timeout(Duration.ofMinutes(3))
                 .header("Authorization", "Bearer " + System.getenv().getOrDefault("BOURSE_MANAGEMENT_TOKEN", ""))
