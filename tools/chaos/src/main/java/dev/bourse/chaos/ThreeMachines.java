@@ -1,12 +1,10 @@
 package dev.bourse.chaos;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.process.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -24,15 +22,13 @@ final class ThreeMachines implements TestEnvironment {
     private static final int MACHINES = 3;
 
     /** Names and addresses are fixed, so a second run would take over the network of the first. */
-    private final FileChannel lock;
+    private final FolderLock lock;
 
     ThreeMachines() {
         try {
-            lock = FileChannel.open(Path.of("/run/bourse-chaos.lock"), CREATE, WRITE);
-            if (lock.tryLock() == null) {
-                lock.close();
-                throw new Verdict.Abort(Verdict.Kind.NONE, "another run is using the network namespaces");
-            }
+            lock = FolderLock.acquire(Files.createDirectories(Path.of("/run/bourse-chaos")));
+        } catch (FolderLock.InUse taken) {
+            throw new Verdict.Abort(Verdict.Kind.NONE, "another run is using the network namespaces");
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

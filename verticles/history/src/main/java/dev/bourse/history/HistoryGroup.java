@@ -109,15 +109,16 @@ public final class HistoryGroup extends ServiceGroup {
         ReadLog log = gateway.map(local -> local.reads().apply(vertx))
                 .orElseGet(() -> ReadLog.at(vertx, options.sessions()::gateway));
         HistoryServer server = new HistoryServer(vertx, options, ofUsers, log, node.clock());
-        return node.vertx()
-                .executeBlocking(() -> {
-                    recorders.open(() -> sources.apply(settings));
+        return recorders
+                .logsCreated()
+                .compose(created -> node.vertx().executeBlocking(() -> {
+                    recorders.open(() -> sources.apply(settings), created);
                     if (gateway.isEmpty()) {
                         // The feeds of other processes may be real.
                         Files.deleteIfExists(options.folder().resolve(DEMO_MARK));
                     }
                     return true;
-                })
+                }))
                 .compose(opened -> seeds)
                 .compose(served -> listen(vertx, node.clock(), options.address(), options.sessions(), server::router))
                 .onSuccess(listening -> {

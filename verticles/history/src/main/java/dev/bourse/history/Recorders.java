@@ -42,9 +42,10 @@ final class Recorders {
     /**
      * Opens the files. Blocks.
      *
+     * @param created see {@link #logsCreated}
      * @throws StartFailure if another process records to the folder
      */
-    void open(Supplier<FollowedOutputs.Source> exchange) throws IOException {
+    void open(Supplier<FollowedOutputs.Source> exchange, long created) throws IOException {
         try {
             lock = Optional.of(FolderLock.acquire(PrivateFiles.folder(history.path())));
         } catch (FolderLock.InUse used) {
@@ -67,7 +68,7 @@ final class Recorders {
         }
         Counter lost = node.telemetry()
                 .counter("history.batches.lost", "Batches that the signal pipeline dropped before they were recorded");
-        long created = logsCreated();
+
         record(Stage.TICKS, node.logs().ticks(), HistoryTable.TICKS, lost, created);
         record(Stage.SIGNALS, node.logs().signals(), HistoryTable.SIGNALS, lost, created);
     }
@@ -109,12 +110,9 @@ final class Recorders {
     /**
      * When the cluster's logs were created, in milliseconds. The value is stored with the logs and is lost with them.
      */
-    private long logsCreated() {
+    Future<Long> logsCreated() {
         return node.maps()
-                .initialize(MapType.COUNTERS, "logs.created", node.clock().millis())
-                .toCompletionStage()
-                .toCompletableFuture()
-                .join();
+                .initialize(MapType.COUNTERS, "logs.created", node.clock().millis());
     }
 
     private void record(Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created) {

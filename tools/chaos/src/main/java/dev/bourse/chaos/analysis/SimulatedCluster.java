@@ -187,8 +187,8 @@ final class SimulatedCluster {
                 .findFirst()
                 .flatMap(Membership::store)
                 .map(store -> store.acceptLoss(confirm));
-        report.ifPresent(pending -> world.runUntil(pending::isComplete, Duration.ofSeconds(10)));
-        return report.map(Future::result);
+        return report.map(
+                pending -> world.runUntil(pending::isComplete, Duration.ofSeconds(10)) ? pending.result() : null);
     }
 
     private String diskId(String process) {

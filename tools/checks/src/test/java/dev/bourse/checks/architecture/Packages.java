@@ -179,6 +179,8 @@ final class Packages {
 
     /** Types that may block, because they do so on a thread of their own. */
     static final String[] MAY_BLOCK = {
+        // Its blocking view serves the thread that reads the exchange's outputs.
+        "dev.bourse.platform.cluster.registry.SharedMaps",
         // The threads of the commands for developers, while Maven or tests run.
         "dev.bourse.cli.develop.Workspace",
         "dev.bourse.cli.develop.TestCommand",

@@ -247,7 +247,7 @@ public final class ClusterStore {
                         .toList();
     }
 
-    <C extends FileContent> ReplicatedFile<C> open(String file, long epoch, SerialQueue transfers, C content) {
+    <C extends ReplicaContent> ReplicatedFile<C> open(String file, long epoch, SerialQueue transfers, C content) {
         return new ReplicatedFile<>(context, peers, metadata, file, epoch, replicas, transfers, content);
     }
 
@@ -255,7 +255,7 @@ public final class ClusterStore {
         return new SerialQueue(context);
     }
 
-    <C extends FileContent> Future<C> read(String file, C content) {
+    <C extends ReplicaContent> Future<C> read(String file, C content) {
         return onContext(() -> metadata.sync()
                 .compose(synced -> ReplicatedFile.read(peers, metadata.placement(file), false, content)));
     }

@@ -8,6 +8,7 @@ import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.replica.Disk;
 import dev.bourse.platform.replica.StoreUnavailableException;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -147,16 +148,14 @@ final class Peers {
     <R> Future<Map<Disk, R>> askAll(List<Disk> disks, DiskRequest request, Class<R> response) {
         List<Future<R>> responses =
                 disks.stream().map(disk -> ask(disk, request, response)).toList();
-        return Future.all(responses).map(done -> successful(disks, responses));
+        return successful(disks, Future.all(responses));
     }
 
     /** Waits for all disks, and fails only if none succeeds. */
     <R> Future<Map<Disk, R>> askAny(List<Disk> disks, DiskRequest request, Class<R> response) {
         List<Future<R>> responses =
                 disks.stream().map(disk -> ask(disk, request, response)).toList();
-        return Future.join(responses)
-                .transform(done -> Future.any(responses))
-                .map(done -> successful(disks, responses));
+        return Future.join(responses).transform(done -> successful(disks, Future.any(responses)));
     }
 
     <T> Future<Void> serve(String address, Class<T> request, Function<T, Future<?>> handler) {
@@ -219,14 +218,16 @@ final class Peers {
         });
     }
 
-    private static <R> Map<Disk, R> successful(List<Disk> disks, List<Future<R>> responses) {
-        Map<Disk, R> byDisk = new LinkedHashMap<>();
-        for (int i = 0; i < disks.size(); i++) {
-            if (responses.get(i).succeeded()) {
-                byDisk.put(disks.get(i), responses.get(i).result());
+    private static <R> Future<Map<Disk, R>> successful(List<Disk> disks, CompositeFuture responses) {
+        return responses.map(done -> {
+            Map<Disk, R> byDisk = new LinkedHashMap<>();
+            for (int i = 0; i < disks.size(); i++) {
+                if (done.succeeded(i)) {
+                    byDisk.put(disks.get(i), done.resultAt(i));
+                }
             }
-        }
-        return byDisk;
+            return byDisk;
+        });
     }
 
     private static <R> Future<R> unavailable(Disk disk, @Nullable String reason) {

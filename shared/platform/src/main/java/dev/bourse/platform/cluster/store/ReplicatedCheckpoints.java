@@ -50,7 +50,7 @@ final class ReplicatedCheckpoints implements CheckpointStore {
         files.repair((partition, epoch, content) -> Future.succeededFuture());
     }
 
-    private static final class Content implements FileContent {
+    private static final class Content implements ReplicaContent {
         private Checkpoints checkpoints = Checkpoints.NONE;
 
         @Override

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * fails, the owner writes a new version to other disks and then switches the {@link Placement} to it. Used on the
  * store's context.
  */
-final class ReplicatedFile<C extends FileContent> {
+final class ReplicatedFile<C extends ReplicaContent> {
     /** Covers a failover. The limit lets a caller notice that it should release its partition. */
     static final Retry RETRY = new Retry(Duration.ofMillis(20), Duration.ofMillis(500), 12);
 
@@ -65,7 +65,7 @@ final class ReplicatedFile<C extends FileContent> {
     }
 
     /** Reads the longest intact replica. Any replica has all acknowledged writes, unless its last one is damaged. */
-    static <C extends FileContent> Future<C> read(Peers peers, Placement placement, boolean seal, C content) {
+    static <C extends ReplicaContent> Future<C> read(Peers peers, Placement placement, boolean seal, C content) {
         if (placement.disks().isEmpty()) {
             content.reset(placement.loss());
             return Future.succeededFuture(content);

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One kind of replicated file, by partition. Futures complete on the caller's context. Thread-safe. */
-final class ReplicatedFiles<C extends FileContent> {
+final class ReplicatedFiles<C extends ReplicaContent> {
     private final ClusterStore store;
     private final String kind;
     private final List<SerialQueue> transfers;

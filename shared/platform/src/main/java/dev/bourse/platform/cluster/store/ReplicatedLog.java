@@ -147,7 +147,7 @@ final class ReplicatedLog implements ReplayLog {
     }
 
     /** The owner's copy. It has epoch 0, because the file does the fencing. */
-    private static final class Content implements FileContent {
+    private static final class Content implements ReplicaContent {
         private PartitionLog log = new PartitionLog();
 
         /** The last entry in the map. */
