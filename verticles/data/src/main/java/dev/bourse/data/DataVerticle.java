@@ -106,6 +106,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
 
     @Override
     public Future<?> stop() {
+        pipelines.values().forEach(PartitionPipeline::stopLogging);
         return feeds.stop().eventually(() -> vertx.executeBlocking(this::closeRejections));
     }
 

@@ -223,6 +223,13 @@ final class PartitionPipeline implements LoggedSender.Owner {
         });
     }
 
+    /** Call it before the feeds stop. They forget their positions, so a later batch would cause duplicate ticks. */
+    void stopLogging() {
+        if (node.logs().ticks().keeps()) {
+            closing = Future.join(closing, sender.close());
+        }
+    }
+
     private Future<Boolean> drain(long timeoutMillis) {
         Promise<Boolean> drained = Promise.promise();
         return stop(feeds).compose(all -> {
