@@ -32,19 +32,19 @@
     <module>verticles/exchange/core</module>
     <module>verticles/exchange/client</module>
     <module>verticles/exchange/node</module>
-    <module>verticles/marketdata</module>
-    <module>verticles/gateway/model</module>
-    <module>verticles/gateway</module>
-    <module>verticles/fix</module>
-    <module>verticles/dialect</module>
-    <module>verticles/binance</module>
-    <module>verticles/alpaca</module>
-    <module>verticles/reporting</module>
+    <module>verticles/exchange/marketdata</module>
+    <module>verticles/exchange/gateway/model</module>
+    <module>verticles/exchange/gateway</module>
+    <module>verticles/exchange/fix</module>
+    <module>verticles/sandbox/dialect</module>
+    <module>verticles/sandbox/binance</module>
+    <module>verticles/sandbox/alpaca</module>
+    <module>verticles/exchange/reporting</module>
     <module>verticles/history</module>
-    <module>verticles/simulator</module>
+    <module>verticles/sandbox/simulator</module>
     <module>tools/backtest</module>
     <module>verticles/standalone</module>
-    <module>verticles/sandbox</module>
+    <module>verticles/sandbox/server</module>
     <module>tools/crashtest</module>
     <module>tools/cli/develop</module>
     <module>tools/cli</module>

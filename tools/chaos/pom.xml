@@ -27,7 +27,7 @@
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-chaos-venues</artifactId>
     </dependency>
-    <!-- The example client runs on the engine of verticles/fix. It refers to the messages of all versions. -->
+    <!-- The example client runs on the engine of verticles/exchange/fix. It refers to the messages of all versions. -->
     <dependency>
       <groupId>org.quickfixj</groupId>
       <artifactId>quickfixj-examples-banzai</artifactId>

@@ -75,6 +75,8 @@
         <include>verticles/*/README.md</include>
         <include>verticles/exchange/*</include>
         <include>verticles/exchange/*/README.md</include>
+        <include>verticles/sandbox/*</include>
+        <include>verticles/sandbox/*/README.md</include>
         <include>webroot</include>
         <include>webroot/README.md</include>
       </includes>

@@ -32,10 +32,10 @@ class FatJarIT {
                 "classification",
                 "web",
                 "exchange/node",
-                "gateway",
-                "fix",
-                "marketdata",
-                "reporting",
+                "exchange/gateway",
+                "exchange/fix",
+                "exchange/marketdata",
+                "exchange/reporting",
                 "history"
             })
     void theJarOfEachGroupRunsAlone(String group) throws Exception {

@@ -20,7 +20,7 @@ class ProtocolDocumentTest {
         "verticles/exchange/core, core, core",
         "verticles/exchange/core, sequencer, sequencer",
         "clients/java, binary, exchange-binary",
-        "verticles/marketdata, multicast, marketdata-multicast"
+        "verticles/exchange/marketdata, multicast, marketdata-multicast"
     })
     @DisplayName("each message and enumeration of a schema has its table in docs/reference/protocol")
     void tables(String module, String schema, String name) throws Exception {

@@ -206,7 +206,7 @@ class StoredReleaseTest {
 
     private static List<String> migrations() throws IOException {
         List<String> found = new ArrayList<>();
-        try (Stream<Path> groups = Files.list(StoredRelease.ROOT.resolve("verticles"))) {
+        try (Stream<Path> groups = Files.walk(StoredRelease.ROOT.resolve("verticles"), 2)) {
             for (Path folder : groups.map(group -> group.resolve("src/main/resources/database"))
                     .filter(Files::exists)
                     .toList()) {

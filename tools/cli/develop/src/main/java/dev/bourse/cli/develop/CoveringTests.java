@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** The tests that cover a path but are in another module, usually because they need a whole sandbox or Bourse. */
 final class CoveringTests {
-    private static final String SANDBOX = "verticles/sandbox/src/test/java/dev/bourse/sandbox/";
+    private static final String SANDBOX = "verticles/sandbox/server/src/test/java/dev/bourse/sandbox/";
     private static final String CLI = "tools/cli/src/test/java/dev/bourse/cli/";
     private static final String CHECKS = "tools/checks/src/test/java/dev/bourse/checks/";
 
@@ -42,13 +42,13 @@ final class CoveringTests {
             covered("tools/backtest", CLI + "backtest", "StrategiesIT"),
             covered("tools/chaos/venues", "VenueIT"),
             covered("tools/crashtest", CLI + "crashtest", "BotPairsIT"),
-            covered("verticles/alpaca", SANDBOX + "alpaca", "FaultMatrixIT"),
-            covered("verticles/binance", SANDBOX + "binance", "FaultMatrixIT"),
-            covered("verticles/dialect", SANDBOX + "alpaca", SANDBOX + "binance", "FaultMatrixIT"),
+            covered("verticles/sandbox/alpaca", SANDBOX + "alpaca", "FaultMatrixIT"),
+            covered("verticles/sandbox/binance", SANDBOX + "binance", "FaultMatrixIT"),
+            covered("verticles/sandbox/dialect", SANDBOX + "alpaca", SANDBOX + "binance", "FaultMatrixIT"),
             covered("verticles/exchange/client", "verticles/exchange/node"),
-            covered("verticles/gateway/model", "verticles/gateway", "OrderEntryIT"),
-            covered("verticles/sandbox", CLI + "sandbox"),
-            covered("verticles/simulator", CLI + "simulate"),
+            covered("verticles/exchange/gateway/model", "verticles/exchange/gateway", "OrderEntryIT"),
+            covered("verticles/sandbox/server", CLI + "sandbox"),
+            covered("verticles/sandbox/simulator", CLI + "simulate"),
             covered("verticles/standalone", "RunIT", "SmokeIT"),
             covered("webroot/src", "LiveMarketIT", "SandboxBrowserIT", "SmokeIT"),
             covered("webroot/test/browser", "LiveMarketIT", "SandboxBrowserIT", "SmokeIT"));

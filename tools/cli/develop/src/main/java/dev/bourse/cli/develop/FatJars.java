@@ -39,6 +39,10 @@ record FatJars(Workspace tree) {
             throw new IllegalArgumentException(
                     "GROUP must be one of " + String.join(", ", GROUPS) + ", but is '" + group + "'");
         }
-        return "verticles/" + (group.equals("exchange") ? "exchange/node" : group);
+        return switch (group) {
+            case "exchange" -> "verticles/exchange/node";
+            case "gateway", "fix", "marketdata", "reporting" -> "verticles/exchange/" + group;
+            default -> "verticles/" + group;
+        };
     }
 }

@@ -37,9 +37,9 @@ class TestSelectionTest {
                 "tools/cli/src/test/java/c/SmokeIT.java",
                 "tools/checks/src/test/java/d/ArchitectureTest.java",
                 "verticles/state/src/main/java/b/Window.java",
-                "verticles/binance/src/test/java/e/ProtocolTest.java",
-                "verticles/sandbox/src/test/java/dev/bourse/sandbox/binance/OrdersIT.java",
-                "verticles/sandbox/src/test/java/dev/bourse/sandbox/ClockIT.java",
+                "verticles/sandbox/binance/src/test/java/e/ProtocolTest.java",
+                "verticles/sandbox/server/src/test/java/dev/bourse/sandbox/binance/OrdersIT.java",
+                "verticles/sandbox/server/src/test/java/dev/bourse/sandbox/ClockIT.java",
                 "LICENSE")) {
             write(file, "void matches() {}");
         }
@@ -47,8 +47,8 @@ class TestSelectionTest {
         for (String module : List.of(
                 "verticles/exchange/core",
                 "verticles/state",
-                "verticles/binance",
-                "verticles/sandbox",
+                "verticles/sandbox/binance",
+                "verticles/sandbox/server",
                 "tools/cli",
                 "tools/checks")) {
             write(module + "/pom.xml", module.equals("tools/cli") ? "<forkCount>2</forkCount>" : "");
@@ -81,8 +81,8 @@ class TestSelectionTest {
                         "tools/cli 1: !long c.HelpTest",
                         "tools/cli 2: !long c.SmokeIT",
                         "webroot: test",
-                        "verticles/binance: !long e.ProtocolTest",
                         "verticles/exchange/core: !long a.OrderBookTest",
+                        "verticles/sandbox/binance: !long e.ProtocolTest",
                         "verticles/state: !long b.WindowTest");
         assertThat(plan.longJobs()).isEmpty();
         assertThat(plan.modules()).doesNotContain("tools/checks");
@@ -100,7 +100,7 @@ class TestSelectionTest {
                         "tools/cli 1: !long c.FatJarIT",
                         "tools/cli 2: !long c.RunIT",
                         "tools/checks: !long d.ArchitectureTest",
-                        "verticles/sandbox: !long dev.bourse.sandbox.ClockIT dev.bourse.sandbox.binance.OrdersIT",
+                        "verticles/sandbox/server: !long dev.bourse.sandbox.ClockIT dev.bourse.sandbox.binance.OrdersIT",
                         "verticles/state: !long b.StateIT",
                         "webroot format and types: check");
         assertThat(plan.longJobs()).isEmpty();
@@ -136,12 +136,12 @@ class TestSelectionTest {
 
     @Test
     void aFolderAlsoRunsTheTestsThatCoverItInOtherModules() throws IOException {
-        assertThat(tests(plan("verticles/binance/").quickJobs()))
+        assertThat(tests(plan("verticles/sandbox/binance/").quickJobs()))
                 .containsExactly(
-                        "verticles/binance: !long e.ProtocolTest",
-                        "verticles/sandbox: !long dev.bourse.sandbox.binance.OrdersIT");
-        assertThat(tests(plan("verticles/binance/src/test").quickJobs()))
-                .containsExactly("verticles/binance: !long e.ProtocolTest");
+                        "verticles/sandbox/binance: !long e.ProtocolTest",
+                        "verticles/sandbox/server: !long dev.bourse.sandbox.binance.OrdersIT");
+        assertThat(tests(plan("verticles/sandbox/binance/src/test").quickJobs()))
+                .containsExactly("verticles/sandbox/binance: !long e.ProtocolTest");
     }
 
     @Test

@@ -1,0 +1,32 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.bourse</groupId>
+    <artifactId>bourse</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>bourse-binance</artifactId>
+  <name>Bourse Binance API</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-platform</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-dialect</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-platform</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
