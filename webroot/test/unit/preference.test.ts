@@ -122,7 +122,7 @@ describe('a preference', () => {
 });
 
 describe('changes of items, by the examples of the gateway', () => {
-  const file = '../verticles/exchange/gateway/src/test/resources/preference-changes.json';
+  const file = '../verticles/admin/src/test/resources/preference-changes.json';
   type Example = Omit<PreferenceChange, 'path'> & { path: string; before: unknown; after: unknown };
   const examples: Record<string, Example> = JSON.parse(readFileSync(file, 'utf8'));
 

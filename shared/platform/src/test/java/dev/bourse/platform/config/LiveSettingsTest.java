@@ -117,7 +117,7 @@ class LiveSettingsTest {
     void secretsAreNotTakenFromTheConfiguration() {
         assertThat(SharedSettings.refusal("state.derived", "https://user:password@example.org/ticks"))
                 .hasValueSatisfying(reason -> assertThat(reason).startsWith("state.derived contains a secret"));
-        assertThat(SharedSettings.refusal("log.levels", "dev.bourse.gateway.identity.Sessions=DEBUG"))
+        assertThat(SharedSettings.refusal("log.levels", "dev.bourse.admin.identity.Sessions=DEBUG"))
                 .isEmpty();
 
         Settings settings = Settings.of(Map.of());

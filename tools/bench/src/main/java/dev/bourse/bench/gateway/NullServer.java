@@ -1,6 +1,6 @@
 package dev.bourse.bench.gateway;
 
-import dev.bourse.gateway.rest.GatewayApi;
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.Reply;

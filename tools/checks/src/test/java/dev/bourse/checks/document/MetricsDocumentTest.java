@@ -2,8 +2,8 @@ package dev.bourse.checks.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.admin.console.system.SystemMap;
 import dev.bourse.checks.Repository;
-import dev.bourse.gateway.backoffice.console.system.SystemMap;
 import dev.bourse.platform.latency.FlowHop;
 import java.nio.file.Files;
 import java.nio.file.Path;

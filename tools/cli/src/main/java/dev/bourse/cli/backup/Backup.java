@@ -1,10 +1,10 @@
 package dev.bourse.cli.backup;
 
+import dev.bourse.admin.store.database.GatewayDatabase;
 import dev.bourse.cli.site.Site;
 import dev.bourse.database.SchemaDump;
 import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.exchange.state.Timelines;
-import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.file.CheckedText;
 import dev.bourse.platform.file.FileFailures;

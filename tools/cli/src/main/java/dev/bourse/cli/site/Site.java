@@ -1,10 +1,10 @@
 package dev.bourse.cli.site;
 
+import dev.bourse.admin.users.FirstPassword;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.archive.JournalArchive;
-import dev.bourse.gateway.backoffice.users.FirstPassword;
 import dev.bourse.platform.cluster.replay.LogFolder;
 import dev.bourse.platform.config.CommandSettings;
 import dev.bourse.platform.config.MarketFile;

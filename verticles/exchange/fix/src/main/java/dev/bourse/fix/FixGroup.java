@@ -1,12 +1,12 @@
 package dev.bourse.fix;
 
+import dev.bourse.admin.call.Contexts;
 import dev.bourse.fix.session.FixAcceptor;
 import dev.bourse.fix.session.FixOptions;
 import dev.bourse.fix.session.FixService;
 import dev.bourse.gateway.EntryGateway;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayServices;
-import dev.bourse.gateway.call.Contexts;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;

@@ -3,6 +3,7 @@ package dev.bourse.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.client.ApiCredentials;
 import dev.bourse.client.BinaryClient;
 import dev.bourse.client.BinaryListener;
@@ -12,7 +13,6 @@ import dev.bourse.client.protocol.RejectedDecoder;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.fix.TestVenue.Member;
 import dev.bourse.fix.message.FixFrames;
-import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;

@@ -3,6 +3,7 @@ package dev.bourse.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.bourse.admin.call.RateLimiter;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.JournalOptions;
@@ -12,7 +13,6 @@ import dev.bourse.exchange.sequencer.NodeOptions.SessionOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayServices;
-import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;

@@ -1,7 +1,13 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
-import dev.bourse.gateway.backoffice.console.ReportedCommands;
+import dev.bourse.admin.GatewayVerticle;
+import dev.bourse.admin.Storage;
+import dev.bourse.admin.alerts.AnalysisChecks;
+import dev.bourse.admin.console.ReportedCommands;
+import dev.bourse.admin.rest.GatewayApi;
+import dev.bourse.admin.store.Folder;
+import dev.bourse.admin.store.database.GatewayDatabase;
+import dev.bourse.admin.users.RandomIds;
 import dev.bourse.gateway.backoffice.market.MarketCopy;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.backoffice.market.MarketUpdate;
@@ -9,12 +15,8 @@ import dev.bourse.gateway.backoffice.restore.RedisStore;
 import dev.bourse.gateway.backoffice.restore.UsersStore;
 import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
 import dev.bourse.gateway.backoffice.routing.RoutingOptions;
-import dev.bourse.gateway.backoffice.store.Folder;
-import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
-import dev.bourse.gateway.backoffice.users.RandomIds;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.port.CheckedStore;
-import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.management.ProcessSurvey;

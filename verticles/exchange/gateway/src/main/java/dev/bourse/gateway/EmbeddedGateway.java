@@ -1,8 +1,10 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.GatewayEndpoint;
+import dev.bourse.admin.GatewayVerticle;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.alerts.AnalysisChecks;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
 import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
 import dev.bourse.gateway.backoffice.routing.RoutingOptions;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;

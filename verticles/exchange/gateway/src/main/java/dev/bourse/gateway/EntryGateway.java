@@ -1,17 +1,19 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.ClientAdmission;
+import dev.bourse.admin.GatewayVerticle;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Contexts;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.Signatures.Signed;
 import dev.bourse.client.ApiCredentials;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.binary.BinaryServer;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Contexts;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.gateway.entry.QueryModel;
-import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;

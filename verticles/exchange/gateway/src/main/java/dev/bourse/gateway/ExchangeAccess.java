@@ -1,5 +1,6 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.GatewayVerticle;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;

@@ -1,15 +1,16 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.ClientAdmission;
+import dev.bourse.admin.call.Audit;
+import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.users.UsersFeature;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.backoffice.store.GatewayStores;
-import dev.bourse.gateway.backoffice.users.UsersFeature;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.entry.QueryModel;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.gateway.restore.StoreChecks;

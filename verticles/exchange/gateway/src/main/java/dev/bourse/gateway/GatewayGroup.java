@@ -1,5 +1,11 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.GatewayEndpoint;
+import dev.bourse.admin.GatewayVerticle;
+import dev.bourse.admin.NetworkOptions;
+import dev.bourse.admin.Storage;
+import dev.bourse.admin.call.RateLimiter;
+import dev.bourse.admin.users.FirstPassword;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
@@ -7,9 +13,7 @@ import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.gateway.GatewayOptions.ExchangeKind;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.backoffice.market.MarketUpdate;
-import dev.bourse.gateway.backoffice.users.FirstPassword;
 import dev.bourse.gateway.backoffice.users.SimulatedAccounts;
-import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.entry.RemoteQueryModel;
 import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.platform.cluster.Node;

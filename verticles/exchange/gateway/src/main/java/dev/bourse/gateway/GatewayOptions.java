@@ -1,10 +1,12 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.NetworkOptions;
+import dev.bourse.admin.StorageOptions;
+import dev.bourse.admin.alerts.WebhookTargets;
+import dev.bourse.admin.users.IdentityOptions;
 import dev.bourse.exchange.follow.SnapshotOptions;
-import dev.bourse.gateway.backoffice.alerts.WebhookTargets;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.backoffice.routing.RoutingOptions;
-import dev.bourse.gateway.backoffice.users.IdentityOptions;
 import dev.bourse.gateway.backoffice.webhooks.ServiceOptions;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.ReadModel;

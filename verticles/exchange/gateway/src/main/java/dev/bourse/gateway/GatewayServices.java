@@ -1,10 +1,11 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.ClientAdmission;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Contexts;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Contexts;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.trading.EventStreams;

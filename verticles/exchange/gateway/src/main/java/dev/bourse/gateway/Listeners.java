@@ -1,12 +1,14 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Contexts;
+import dev.bourse.admin.ClientAdmission;
+import dev.bourse.admin.NetworkOptions;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Contexts;
+import dev.bourse.admin.call.RateLimiter;
+import dev.bourse.admin.rest.Authentication;
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.entry.RemoteQueryModel;
-import dev.bourse.gateway.rest.Authentication;
-import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.socket.Client;
 import dev.bourse.gateway.socket.Sockets;
 import dev.bourse.gateway.trading.EventStreams;

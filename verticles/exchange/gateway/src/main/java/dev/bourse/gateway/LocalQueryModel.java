@@ -1,7 +1,7 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.call.Contexts;
 import dev.bourse.gateway.binary.EventPage;
-import dev.bourse.gateway.call.Contexts;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.entry.QueryModel;
 import dev.bourse.gateway.model.MemberState;

@@ -1,5 +1,6 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.GatewayVerticle;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeAddress;

@@ -2,7 +2,7 @@ package dev.bourse.gateway;
 
 import static dev.bourse.gateway.TestGateway.expect;
 
-import dev.bourse.gateway.identity.Totp;
+import dev.bourse.admin.identity.Totp;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;

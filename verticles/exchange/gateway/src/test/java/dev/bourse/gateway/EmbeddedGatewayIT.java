@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
-import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractCalls;

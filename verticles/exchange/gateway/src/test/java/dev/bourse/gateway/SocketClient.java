@@ -1,6 +1,6 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.rest.GatewayApi;
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.platform.http.ContractCalls;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.json.JsonObject;

@@ -4,9 +4,9 @@ import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
-import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.http.OpenApiLibrary;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

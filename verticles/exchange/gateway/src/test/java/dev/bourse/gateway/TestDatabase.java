@@ -1,8 +1,8 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.store.database.GatewayDatabase;
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
-import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Vertx;

@@ -2,12 +2,12 @@ package dev.bourse.gateway;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.bourse.admin.identity.Signatures;
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.backoffice.market.MarketUpdate;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
-import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.gateway.inprocess.InProcessExchange;
-import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.config.Settings;

@@ -1,13 +1,13 @@
 package dev.bourse.dialect;
 
+import dev.bourse.admin.access.CallPriority;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.call.SpotTerms;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.access.CallPriority;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.call.SpotTerms;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.BalanceEvent;

@@ -1,9 +1,9 @@
 package dev.bourse.dialect;
 
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.RateLimiter;
+import dev.bourse.admin.identity.Signatures;
 import dev.bourse.dialect.BrokerRouting.Transit;
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
 import io.vertx.core.MultiMap;

@@ -1,8 +1,8 @@
 package dev.bourse.sandbox;
 
+import dev.bourse.admin.access.Principal;
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.gateway.GatewayServices;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.candle.Candle;

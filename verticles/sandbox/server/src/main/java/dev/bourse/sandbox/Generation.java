@@ -1,5 +1,6 @@
 package dev.bourse.sandbox;
 
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.DialectServer;
 import dev.bourse.dialect.Dialects;
@@ -11,7 +12,6 @@ import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.marketdata.EmbeddedMarketData;
 import dev.bourse.marketdata.rest.MarketDataApi;
 import dev.bourse.platform.config.Settings;

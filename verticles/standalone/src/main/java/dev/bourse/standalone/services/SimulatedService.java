@@ -1,6 +1,6 @@
 package dev.bourse.standalone.services;
 
-import dev.bourse.gateway.GatewayEndpoint;
+import dev.bourse.admin.GatewayEndpoint;
 import dev.bourse.platform.access.WebhookSecret;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.time.Clock;

@@ -1,6 +1,6 @@
 package dev.bourse.standalone.services;
 
-import dev.bourse.gateway.GatewayEndpoint;
+import dev.bourse.admin.GatewayEndpoint;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;

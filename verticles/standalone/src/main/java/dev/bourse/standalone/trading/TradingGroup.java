@@ -1,5 +1,6 @@
 package dev.bourse.standalone.trading;
 
+import dev.bourse.admin.GatewayEndpoint;
 import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.dialect.DialectGroup;
@@ -9,7 +10,6 @@ import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.fix.FixGroup;
-import dev.bourse.gateway.GatewayEndpoint;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.history.HistoryGroup;
 import dev.bourse.market.simulation.Simulation;

@@ -1,6 +1,6 @@
 package dev.bourse.fix.session;
 
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.admin.access.Principal;
 import quickfix.Message;
 
 /** A client from its logon to the end of its connection. Use it on the gateway's context. */

@@ -1,12 +1,12 @@
 package dev.bourse.fix.session;
 
+import dev.bourse.admin.access.Principal;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.order.OrderMessages;
 import dev.bourse.fix.order.OrderReports;
 import dev.bourse.fix.store.SessionClaim;
 import dev.bourse.fix.store.SessionPosition;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.survey.FixSessionReport;
 import io.vertx.core.Future;

@@ -1,8 +1,8 @@
 package dev.bourse.fix.session;
 
+import dev.bourse.admin.access.Principal;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.message.RequestTags;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;

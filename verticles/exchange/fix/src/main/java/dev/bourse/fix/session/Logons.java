@@ -1,13 +1,13 @@
 package dev.bourse.fix.session;
 
+import dev.bourse.admin.ClientAdmission;
+import dev.bourse.admin.access.Principal;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.order.OrderReporter;
 import dev.bourse.fix.order.OrderReports;
 import dev.bourse.fix.store.SessionPosition;
-import dev.bourse.gateway.ClientAdmission;
 import dev.bourse.gateway.EntryGateway;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.platform.access.Role;

@@ -1,11 +1,11 @@
 package dev.bourse.fix.session;
 
+import dev.bourse.admin.access.CallPriority;
+import dev.bourse.admin.access.Principal;
 import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.order.OrderClient;
 import dev.bourse.gateway.EntryGateway;
-import dev.bourse.gateway.access.CallPriority;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.binary;
 
+import dev.bourse.admin.call.RateLimiter;
+import dev.bourse.admin.call.Request;
 import dev.bourse.client.protocol.BatchDecoder;
 import dev.bourse.client.protocol.CancelAfterDecoder;
 import dev.bourse.client.protocol.CancelOrderDecoder;
@@ -14,8 +16,6 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.CommandBatches;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.PreparedCommand;
-import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;

@@ -1,15 +1,15 @@
 package dev.bourse.gateway.binary;
 
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.CallsInProgress;
+import dev.bourse.admin.call.RateLimiter;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.Signatures.Signed;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.client.protocol.LogoutReason;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.CallsInProgress;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.entry.MemberLeases;
-import dev.bourse.gateway.identity.Signatures.Signed;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.trading.OrderService;
 import dev.bourse.platform.http.ConnectionGuard;

@@ -1,5 +1,11 @@
 package dev.bourse.gateway.binary;
 
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.RateLimiter;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.Key;
+import dev.bourse.admin.identity.Signatures.Signed;
+import dev.bourse.admin.identity.User;
 import dev.bourse.client.protocol.CancelOrderDecoder;
 import dev.bourse.client.protocol.HeartbeatDecoder;
 import dev.bourse.client.protocol.LogonDecoder;
@@ -7,15 +13,9 @@ import dev.bourse.client.protocol.LogoutReason;
 import dev.bourse.client.protocol.MessageHeaderDecoder;
 import dev.bourse.client.protocol.SubscribeDecoder;
 import dev.bourse.exchange.order.OrderKey;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.binary.BinaryCalls.BinaryAnswer;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.entry.MemberLeases;
-import dev.bourse.gateway.identity.Key;
-import dev.bourse.gateway.identity.Signatures.Signed;
-import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.trading.TradingSession;

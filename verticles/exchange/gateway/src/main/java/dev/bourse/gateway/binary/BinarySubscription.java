@@ -1,7 +1,7 @@
 package dev.bourse.gateway.binary;
 
+import dev.bourse.admin.access.Principal;
 import dev.bourse.client.protocol.LogoutReason;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.entry.QueryModel;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.EventCursor;

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.binary;
 
+import dev.bourse.admin.call.Request;
 import dev.bourse.client.protocol.CancelOrderDecoder;
 import dev.bourse.client.protocol.MessageHeaderDecoder;
 import dev.bourse.client.protocol.PlaceOrderDecoder;
@@ -8,7 +9,6 @@ import dev.bourse.gateway.binary.BinaryCalls.BinaryAnswer;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.OrderChannel;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.trading.OrderService;

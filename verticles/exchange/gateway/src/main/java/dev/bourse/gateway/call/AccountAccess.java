@@ -1,15 +1,16 @@
 package dev.bourse.gateway.call;
 
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.access.FirmRole;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.AccountClaim;
+import dev.bourse.admin.identity.Affiliation;
+import dev.bourse.admin.identity.FirmMembership;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.order.OrderKey;
-import dev.bourse.gateway.access.FirmRight;
-import dev.bourse.gateway.access.FirmRole;
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.identity.AccountClaim;
-import dev.bourse.gateway.identity.Affiliation;
-import dev.bourse.gateway.identity.FirmMembership;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.model.ListedInstrument;

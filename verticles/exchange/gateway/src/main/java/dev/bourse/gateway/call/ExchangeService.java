@@ -1,5 +1,6 @@
 package dev.bourse.gateway.call;
 
+import dev.bourse.admin.call.Contexts;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.output.NumberedOutputConsumer;

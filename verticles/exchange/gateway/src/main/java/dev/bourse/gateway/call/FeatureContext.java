@@ -1,6 +1,8 @@
 package dev.bourse.gateway.call;
 
-import dev.bourse.gateway.identity.Users;
+import dev.bourse.admin.call.Audit;
+import dev.bourse.admin.call.Feature;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;

@@ -1,6 +1,7 @@
 package dev.bourse.gateway.call;
 
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Calls;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.entry;
 
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Contexts;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Contexts;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.MemberLoad;
 import dev.bourse.gateway.model.TrackedMembers;

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.entry;
 
-import dev.bourse.gateway.call.Contexts;
+import dev.bourse.admin.call.Contexts;
 import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.Origin;

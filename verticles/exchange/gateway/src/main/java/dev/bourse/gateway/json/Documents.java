@@ -2,7 +2,7 @@ package dev.bourse.gateway.json;
 
 import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
-import dev.bourse.gateway.identity.KycDocument;
+import dev.bourse.admin.identity.KycDocument;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.Balance;

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.json;
 
+import dev.bourse.admin.identity.FirmMembership;
 import dev.bourse.exchange.state.Allocation;
-import dev.bourse.gateway.identity.FirmMembership;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.model.ListedInstrument;

@@ -1,12 +1,13 @@
 package dev.bourse.gateway.restore;
 
+import dev.bourse.admin.store.AuditLog;
+import dev.bourse.admin.store.Mismatch;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.port.CheckedStore;
 import dev.bourse.gateway.port.CheckedStore.State;
 import dev.bourse.platform.bus.Retry;

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.socket;
 
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.admin.access.Principal;
 import dev.bourse.gateway.json.EventDocuments;
 import dev.bourse.gateway.model.EventCursor;
 import dev.bourse.gateway.trading.EventStreams.EventSink;

@@ -1,15 +1,15 @@
 package dev.bourse.gateway.socket;
 
-import dev.bourse.gateway.access.CallPriority;
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.call.Calls;
+import dev.bourse.admin.access.CallPriority;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.RateLimiter;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.Signatures.Signed;
+import dev.bourse.admin.rest.Authentication;
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.model.Account;
-import dev.bourse.gateway.rest.Authentication;
-import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.trading.TradingSession;
 import dev.bourse.platform.http.Reply;

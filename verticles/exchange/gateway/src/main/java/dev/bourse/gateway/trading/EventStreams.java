@@ -1,7 +1,7 @@
 package dev.bourse.gateway.trading;
 
+import dev.bourse.admin.access.Principal;
 import dev.bourse.exchange.state.Timelines;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Account;

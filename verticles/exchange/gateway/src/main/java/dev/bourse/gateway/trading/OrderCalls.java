@@ -1,16 +1,16 @@
 package dev.bourse.gateway.trading;
 
+import dev.bourse.admin.access.CallPriority;
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.RateLimiter;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.call.SpotTerms;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
-import dev.bourse.gateway.access.CallPriority;
-import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.CommandBatches;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.PreparedCommand;
-import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.call.SpotTerms;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.trading;
 
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.call.SpotTerms;
 import dev.bourse.exchange.order.EncodedOrder;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderField;
@@ -10,8 +12,6 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.PreparedCommand;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.call.SpotTerms;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;

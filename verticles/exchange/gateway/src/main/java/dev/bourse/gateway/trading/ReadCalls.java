@@ -1,9 +1,9 @@
 package dev.bourse.gateway.trading;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.EventDocuments;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.Account;

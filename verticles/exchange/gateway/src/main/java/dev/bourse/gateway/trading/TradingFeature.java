@@ -1,9 +1,9 @@
 package dev.bourse.gateway.trading;
 
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Feature;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Feature;
+import dev.bourse.admin.call.RateLimiter;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.RateLimiter;
 
 /** Orders, executions, positions, and the events of orders. */
 public final class TradingFeature implements Feature {

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.trading;
 
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.admin.access.Principal;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.trading.EventStreams.EventSink;

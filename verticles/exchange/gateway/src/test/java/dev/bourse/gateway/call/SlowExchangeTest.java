@@ -2,12 +2,14 @@ package dev.bourse.gateway.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.CallsInProgress;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.exchange.protocol.Sides;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.gateway.entry.QueryModel;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;

@@ -2,6 +2,7 @@ package dev.bourse.gateway.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.http.ExactJson;

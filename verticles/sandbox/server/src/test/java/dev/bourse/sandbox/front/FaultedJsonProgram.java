@@ -2,7 +2,7 @@ package dev.bourse.sandbox.front;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.admin.identity.Signatures;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.fault.TranscriptEntry;

@@ -1,19 +1,19 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.AccountClaim;
+import dev.bourse.admin.identity.KycDocument;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.users.UserChanges;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.gateway.access.FirmRight;
-import dev.bourse.gateway.backoffice.users.UserChanges;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.AccountClaim;
-import dev.bourse.gateway.identity.KycDocument;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Account;

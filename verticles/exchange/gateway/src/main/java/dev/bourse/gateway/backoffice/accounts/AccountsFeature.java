@@ -1,12 +1,12 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Feature;
+import dev.bourse.admin.users.UserChanges;
 import dev.bourse.gateway.backoffice.store.DestinationStore;
 import dev.bourse.gateway.backoffice.store.GatewayStores;
-import dev.bourse.gateway.backoffice.users.UserChanges;
 import dev.bourse.gateway.backoffice.webhooks.ServiceOptions;
 import dev.bourse.gateway.backoffice.webhooks.Webhooks;
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 
 /** Accounts with their verification and limits, the transfers of money and shares, and the services for both. */

@@ -1,14 +1,14 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.backoffice.store.DestinationStore;
 import dev.bourse.gateway.backoffice.store.DestinationStore.Destination;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;

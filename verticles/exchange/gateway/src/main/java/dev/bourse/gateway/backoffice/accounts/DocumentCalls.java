@@ -1,12 +1,12 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.AccountClaim;
+import dev.bourse.admin.identity.KycDocument;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.gateway.backoffice.store.DocumentStore;
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.AccountClaim;
-import dev.bourse.gateway.identity.KycDocument;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;

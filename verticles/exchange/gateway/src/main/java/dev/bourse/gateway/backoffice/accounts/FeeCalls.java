@@ -1,12 +1,12 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;

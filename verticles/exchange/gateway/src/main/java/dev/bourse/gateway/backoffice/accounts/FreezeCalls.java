@@ -1,11 +1,11 @@
 package dev.bourse.gateway.backoffice.accounts;
 
-import dev.bourse.gateway.access.FirmRight;
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Reply;

@@ -1,14 +1,14 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.users.UserChanges;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.backoffice.users.UserChanges;
 import dev.bourse.gateway.backoffice.webhooks.OpenRequests;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.platform.api.Api;

@@ -1,12 +1,12 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.protocol.MarginState;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
-import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.MarginDocuments;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.Asset;

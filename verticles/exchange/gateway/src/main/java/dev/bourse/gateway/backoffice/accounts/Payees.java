@@ -2,11 +2,11 @@ package dev.bourse.gateway.backoffice.accounts;
 
 import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
+import dev.bourse.admin.identity.AccountClaim;
+import dev.bourse.admin.identity.User;
 import dev.bourse.gateway.backoffice.store.DestinationStore;
 import dev.bourse.gateway.backoffice.store.DestinationStore.Destination;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.identity.AccountClaim;
-import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;

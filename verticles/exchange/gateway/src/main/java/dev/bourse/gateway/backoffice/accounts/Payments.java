@@ -1,5 +1,6 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.call.Calls;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
@@ -7,7 +8,6 @@ import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.gateway.backoffice.webhooks.OpenRequests;
 import dev.bourse.gateway.backoffice.webhooks.Webhooks;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.ReadModel;

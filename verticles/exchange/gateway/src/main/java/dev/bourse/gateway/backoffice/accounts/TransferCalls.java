@@ -1,16 +1,16 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Account;

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.backoffice.console;
 
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Request;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;

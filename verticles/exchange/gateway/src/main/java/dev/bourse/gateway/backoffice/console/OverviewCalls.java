@@ -1,15 +1,15 @@
 package dev.bourse.gateway.backoffice.console;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.exchange.protocol.MarginState;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ReadModel;

@@ -1,14 +1,14 @@
 package dev.bourse.gateway.backoffice.firms;
 
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.FirmMembership;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.CommandBatches;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.PreparedCommand;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.FirmMembership;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.backoffice.firms;
 
-import dev.bourse.gateway.backoffice.users.UsersFeature;
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Feature;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Feature;
+import dev.bourse.admin.users.UsersFeature;
 import dev.bourse.gateway.call.FeatureContext;
 
 /** Brokers: their accounts, their members, and the allocation of their trades. */

@@ -1,14 +1,14 @@
 package dev.bourse.gateway.backoffice.firms;
 
-import dev.bourse.gateway.access.FirmRole;
-import dev.bourse.gateway.backoffice.users.UsersFeature;
+import dev.bourse.admin.access.FirmRole;
+import dev.bourse.admin.call.Audit;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.FirmMembership;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.users.UsersFeature;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Audit;
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.FirmMembership;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.platform.api.Api;

@@ -1,12 +1,12 @@
 package dev.bourse.gateway.backoffice.market;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.ActionState;
 import dev.bourse.exchange.state.CorporateAction;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.Rejections;

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.backoffice.market;
 
-import dev.bourse.gateway.call.Calls;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.Reply;

@@ -1,9 +1,9 @@
 package dev.bourse.gateway.backoffice.market;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.protocol.DayOverride;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.MarketPlan;
 import dev.bourse.gateway.model.MarketPlan.Planned;
 import dev.bourse.gateway.order.Rejections;

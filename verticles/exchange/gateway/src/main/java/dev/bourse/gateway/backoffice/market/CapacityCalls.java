@@ -1,9 +1,9 @@
 package dev.bourse.gateway.backoffice.market;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Order;

@@ -1,10 +1,10 @@
 package dev.bourse.gateway.backoffice.market;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.risk.AuctionDurations;
 import dev.bourse.exchange.risk.BreakerRules;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Commands;

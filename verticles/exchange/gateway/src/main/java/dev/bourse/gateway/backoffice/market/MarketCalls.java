@@ -2,13 +2,13 @@ package dev.bourse.gateway.backoffice.market;
 
 import static dev.bourse.exchange.message.CommandWriter.KEEP_INT;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.backoffice.market;
 
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Feature;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.RecordedTrades;
 

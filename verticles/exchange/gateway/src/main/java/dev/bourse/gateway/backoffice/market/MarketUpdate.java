@@ -1,13 +1,13 @@
 package dev.bourse.gateway.backoffice.market;
 
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.protocol.Phase;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.backoffice.market.MarketDefinition.Listing;
 import dev.bourse.gateway.backoffice.store.MarketStore;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Scope;

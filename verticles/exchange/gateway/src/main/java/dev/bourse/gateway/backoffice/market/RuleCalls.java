@@ -1,13 +1,13 @@
 package dev.bourse.gateway.backoffice.market;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.margin.MarginTerms;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.state.Timelines;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.MarginDocuments;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.ListedInstrument;

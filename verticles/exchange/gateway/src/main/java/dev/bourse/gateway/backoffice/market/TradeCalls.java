@@ -2,15 +2,15 @@ package dev.bourse.gateway.backoffice.market;
 
 import static dev.bourse.platform.api.ApiDocument.unlessFalse;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.protocol.AmendTradeEncoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.state.AmendedTrades;
 import dev.bourse.exchange.state.ExchangeTrade;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.RecordedTrades;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.TradeDocuments;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;

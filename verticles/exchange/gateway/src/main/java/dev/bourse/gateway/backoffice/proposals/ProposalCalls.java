@@ -2,18 +2,18 @@ package dev.bourse.gateway.backoffice.proposals;
 
 import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Audit;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.gateway.backoffice.market.ProposalPreview;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
 import dev.bourse.gateway.backoffice.store.ProposalStore.Proposal;
 import dev.bourse.gateway.backoffice.store.ProposalStore.Status;
-import dev.bourse.gateway.call.Audit;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.RecordedTrades;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.TradeDocuments;
 import dev.bourse.platform.access.Role;

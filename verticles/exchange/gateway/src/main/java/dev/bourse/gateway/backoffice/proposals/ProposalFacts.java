@@ -1,8 +1,8 @@
 package dev.bourse.gateway.backoffice.proposals;
 
-import dev.bourse.gateway.call.Calls;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.backoffice.proposals;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Feature;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.RecordedTrades;
 import dev.bourse.platform.request.Call;

@@ -1,18 +1,18 @@
 package dev.bourse.gateway.backoffice.proposals;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Calls.Guard;
+import dev.bourse.admin.call.Calls.Handler;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.users.InternalUsers;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
-import dev.bourse.gateway.backoffice.users.InternalUsers;
-import dev.bourse.gateway.call.Calls;
-import dev.bourse.gateway.call.Calls.Guard;
-import dev.bourse.gateway.call.Calls.Handler;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.Transfer;
 import dev.bourse.gateway.order.NewInstrument;

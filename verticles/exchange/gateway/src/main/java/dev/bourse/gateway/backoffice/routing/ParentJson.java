@@ -3,6 +3,7 @@ package dev.bourse.gateway.backoffice.routing;
 import static dev.bourse.gateway.backoffice.routing.VenueJson.constant;
 import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
+import dev.bourse.admin.store.KeyLimitsJson;
 import dev.bourse.gateway.backoffice.routing.algorithm.Algorithm;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentOrder;
@@ -11,7 +12,6 @@ import dev.bourse.gateway.backoffice.routing.algorithm.SliceSchedule;
 import dev.bourse.gateway.backoffice.routing.algorithm.VolumeCurve;
 import dev.bourse.gateway.backoffice.routing.algorithm.WorkingSlice;
 import dev.bourse.gateway.backoffice.store.ParentStore;
-import dev.bourse.gateway.json.KeyLimitsJson;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.api.ApiDocument;
 import io.vertx.core.json.JsonArray;

@@ -1,11 +1,11 @@
 package dev.bourse.gateway.backoffice.routing;
 
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;

@@ -1,18 +1,18 @@
 package dev.bourse.gateway.backoffice.routing;
 
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
 import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.gateway.access.FirmRight;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentOrder;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentRequests;
 import dev.bourse.gateway.backoffice.store.ParentStore;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.api.Api;

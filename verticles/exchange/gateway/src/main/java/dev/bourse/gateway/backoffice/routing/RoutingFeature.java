@@ -1,10 +1,10 @@
 package dev.bourse.gateway.backoffice.routing;
 
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Feature;
 import dev.bourse.gateway.backoffice.routing.venue.VenueQuotes;
 import dev.bourse.gateway.backoffice.store.ParentStore;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.time.Clock;

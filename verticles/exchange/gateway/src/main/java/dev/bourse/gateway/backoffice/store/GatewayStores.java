@@ -1,8 +1,12 @@
 package dev.bourse.gateway.backoffice.store;
 
-import dev.bourse.gateway.identity.SeenSignatures;
-import dev.bourse.gateway.identity.SessionState;
-import dev.bourse.gateway.port.AuditLog;
+import dev.bourse.admin.identity.SeenSignatures;
+import dev.bourse.admin.identity.SessionState;
+import dev.bourse.admin.store.AlertStore;
+import dev.bourse.admin.store.AuditLog;
+import dev.bourse.admin.store.PreferenceStore;
+import dev.bourse.admin.store.SessionStore;
+import dev.bourse.admin.store.UserStore;
 import dev.bourse.platform.access.Secret;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;

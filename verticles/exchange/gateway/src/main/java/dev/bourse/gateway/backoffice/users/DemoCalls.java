@@ -1,14 +1,19 @@
 package dev.bourse.gateway.backoffice.users;
 
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.users.IdentityCalls;
+import dev.bourse.admin.users.InternalUsers;
+import dev.bourse.admin.users.Passwords;
+import dev.bourse.admin.users.UserCalls;
+import dev.bourse.admin.users.UserChanges;
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.backoffice.users;
 
+import dev.bourse.admin.access.KeyLimits;
 import dev.bourse.exchange.account.Money;
-import dev.bourse.gateway.access.KeyLimits;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;

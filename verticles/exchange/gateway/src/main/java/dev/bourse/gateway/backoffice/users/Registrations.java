@@ -1,8 +1,8 @@
 package dev.bourse.gateway.backoffice.users;
 
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;

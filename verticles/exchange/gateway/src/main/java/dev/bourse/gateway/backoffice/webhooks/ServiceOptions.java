@@ -1,6 +1,6 @@
 package dev.bourse.gateway.backoffice.webhooks;
 
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.admin.access.Principal;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.access.WebhookSecret;

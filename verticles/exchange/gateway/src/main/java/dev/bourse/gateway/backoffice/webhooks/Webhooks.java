@@ -1,5 +1,6 @@
 package dev.bourse.gateway.backoffice.webhooks;
 
+import dev.bourse.admin.alerts.SignedMessage;
 import dev.bourse.gateway.backoffice.store.DeliveryStore;
 import dev.bourse.gateway.backoffice.webhooks.OpenRequests.Webhook;
 import dev.bourse.gateway.call.FeatureContext;

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.backoffice.routing;
 
+import dev.bourse.admin.access.KeyLimits;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.order.NewOrder;
@@ -11,7 +12,6 @@ import dev.bourse.exchange.protocol.TickDecoder;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.simulation.SimulatedSession;
-import dev.bourse.gateway.access.KeyLimits;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentOrder;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentRequests;

@@ -2,9 +2,9 @@ package dev.bourse.gateway.backoffice.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.access.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;

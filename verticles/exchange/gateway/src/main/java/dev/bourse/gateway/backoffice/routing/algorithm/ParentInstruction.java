@@ -1,6 +1,6 @@
 package dev.bourse.gateway.backoffice.routing.algorithm;
 
-import dev.bourse.gateway.access.KeyLimits;
+import dev.bourse.admin.access.KeyLimits;
 import dev.bourse.gateway.backoffice.routing.venue.RouteRequest;
 import java.math.BigDecimal;
 

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.backoffice.store.database;
 
+import dev.bourse.admin.store.database.Tables;
 import dev.bourse.gateway.backoffice.store.DeliveryStore;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;

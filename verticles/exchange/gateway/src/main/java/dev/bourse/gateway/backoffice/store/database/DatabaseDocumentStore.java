@@ -1,5 +1,6 @@
 package dev.bourse.gateway.backoffice.store.database;
 
+import dev.bourse.admin.store.database.Tables;
 import dev.bourse.gateway.backoffice.store.DocumentStore;
 import dev.bourse.platform.access.EncryptionKey;
 import dev.bourse.platform.access.Secret;

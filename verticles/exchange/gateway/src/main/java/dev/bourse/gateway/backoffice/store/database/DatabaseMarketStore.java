@@ -1,5 +1,6 @@
 package dev.bourse.gateway.backoffice.store.database;
 
+import dev.bourse.admin.store.database.Tables;
 import dev.bourse.database.Database;
 import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.state.Timelines;

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.backoffice.store.database;
 
+import dev.bourse.admin.store.database.Tables;
 import dev.bourse.gateway.backoffice.store.ParentStore;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;

@@ -2,6 +2,7 @@ package dev.bourse.gateway.backoffice.store.database;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.bourse.admin.store.database.Tables;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
 import dev.bourse.platform.access.EncryptionKey;
 import dev.bourse.platform.access.Secret;

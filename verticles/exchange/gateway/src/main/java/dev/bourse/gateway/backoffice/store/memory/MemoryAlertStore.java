@@ -2,8 +2,8 @@ package dev.bourse.gateway.backoffice.store.memory;
 
 import static io.vertx.core.Future.succeededFuture;
 
-import dev.bourse.gateway.backoffice.store.AlertStore;
-import dev.bourse.gateway.identity.User;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.store.AlertStore;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashMap;

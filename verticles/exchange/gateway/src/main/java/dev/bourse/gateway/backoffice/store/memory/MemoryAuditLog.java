@@ -2,10 +2,10 @@ package dev.bourse.gateway.backoffice.store.memory;
 
 import static io.vertx.core.Future.succeededFuture;
 
-import dev.bourse.gateway.audit.AuditEntry;
-import dev.bourse.gateway.audit.AuditLink;
-import dev.bourse.gateway.audit.AuditQuery;
-import dev.bourse.gateway.port.AuditLog;
+import dev.bourse.admin.audit.AuditEntry;
+import dev.bourse.admin.audit.AuditLink;
+import dev.bourse.admin.audit.AuditQuery;
+import dev.bourse.admin.store.AuditLog;
 import dev.bourse.platform.access.Secret;
 import io.vertx.core.Future;
 import java.util.List;

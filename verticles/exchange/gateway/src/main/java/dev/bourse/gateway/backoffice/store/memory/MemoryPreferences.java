@@ -2,8 +2,8 @@ package dev.bourse.gateway.backoffice.store.memory;
 
 import static io.vertx.core.Future.succeededFuture;
 
-import dev.bourse.gateway.backoffice.store.PreferenceStore;
-import dev.bourse.gateway.backoffice.store.PreferenceStore.Document;
+import dev.bourse.admin.store.PreferenceStore;
+import dev.bourse.admin.store.PreferenceStore.Document;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

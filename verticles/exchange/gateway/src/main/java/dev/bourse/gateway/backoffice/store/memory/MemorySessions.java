@@ -2,8 +2,8 @@ package dev.bourse.gateway.backoffice.store.memory;
 
 import static io.vertx.core.Future.succeededFuture;
 
-import dev.bourse.gateway.backoffice.store.SessionStore;
-import dev.bourse.gateway.identity.SessionState;
+import dev.bourse.admin.identity.SessionState;
+import dev.bourse.admin.store.SessionStore;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;

@@ -2,10 +2,10 @@ package dev.bourse.gateway.backoffice.store.memory;
 
 import static io.vertx.core.Future.succeededFuture;
 
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.store.UserStore;
 import dev.bourse.gateway.backoffice.store.DocumentStore;
-import dev.bourse.gateway.backoffice.store.UserStore;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;

@@ -1,0 +1,10 @@
+package dev.bourse.admin.call;
+
+/** The entry point of one folder of the gateway. {@code GatewayServer} lists all of them. */
+public interface Feature {
+    /** Registers the handlers of the feature's calls. Only a gateway that serves the API calls it, and only once. */
+    void addTo(Calls calls);
+
+    /** Starts the feature's background work, such as sending webhooks. The users are loaded by then. */
+    default void start() {}
+}

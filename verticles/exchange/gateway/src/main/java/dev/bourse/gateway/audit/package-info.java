@@ -1,8 +1,0 @@
-/**
- * Turns requests into audit log entries with the caller, time, address, operation and result. Entries never contain
- * secrets.
- */
-@NullMarked
-package dev.bourse.gateway.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package dev.bourse.gateway.identity;
-
-/** The source of the accounts of a trader: either an own account, or a firm. */
-public sealed interface Affiliation permits AccountClaim, FirmMembership {}
