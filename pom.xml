@@ -29,6 +29,7 @@
     <module>verticles/classification</module>
     <module>webroot</module>
     <module>verticles/web</module>
+    <module>verticles/admin</module>
     <module>verticles/exchange/core</module>
     <module>verticles/exchange/client</module>
     <module>verticles/exchange/node</module>
@@ -181,6 +182,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-classification</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-webroot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-web</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-client</artifactId><version>${project.version}</version></dependency>

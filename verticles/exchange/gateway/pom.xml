@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-database</artifactId>
+      <artifactId>bourse-admin</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
@@ -37,14 +37,6 @@
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-gateway-model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.nulab-inc</groupId>
-      <artifactId>zxcvbn</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

@@ -74,6 +74,11 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
         return options.connect();
     }
 
+    /** Applies a schema's pending migrations, for commands without an event loop. Blocks. */
+    public static void applyMigrations(DatabaseOptions options, String schema) throws SQLException {
+        new Migrations(options, schema).applyAll();
+    }
+
     /** Closes all connections. */
     public Future<Void> close() {
         return pool.close();

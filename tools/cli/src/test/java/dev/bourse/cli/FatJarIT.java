@@ -31,6 +31,7 @@ class FatJarIT {
                 "state",
                 "classification",
                 "web",
+                "admin",
                 "exchange/node",
                 "exchange/gateway",
                 "exchange/fix",

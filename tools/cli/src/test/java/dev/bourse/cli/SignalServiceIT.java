@@ -116,7 +116,8 @@ class SignalServiceIT {
                             .encode());
         }
         operator.post("configuration", "{\"values\":[{\"key\":\"latency.threshold\",\"value\":\"2s\"}]}");
-        assertThat(operator.get("overview").encode()).contains("proposals");
+        assertThat(operator.rows("system", "exchange")).isEmpty();
+        assertThat(folder.resolve("data/exchange")).doesNotExist();
         assertThat(visitor.send("POST", "demo", "").body()).contains("demo-closed");
         assertThat(operator.send("POST", "assets", "{\"symbol\":\"USD\",\"decimals\":2}")
                         .body())

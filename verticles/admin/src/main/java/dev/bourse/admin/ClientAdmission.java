@@ -4,7 +4,6 @@ import dev.bourse.admin.call.Audit;
 import dev.bourse.admin.call.RateLimiter;
 import dev.bourse.admin.identity.Signatures;
 import dev.bourse.admin.identity.Users;
-import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.http.Certificate;
 import dev.bourse.platform.http.ConnectionGuard;
@@ -31,7 +30,7 @@ public record ClientAdmission(
 
     static ClientAdmission of(
             Vertx vertx,
-            GatewayOptions options,
+            AdminOptions options,
             Users users,
             Signatures signatures,
             Audit audit,
@@ -46,7 +45,7 @@ public record ClientAdmission(
     }
 
     /** The options of a TCP port, with TLS if the gateway has a certificate. */
-    Future<NetServerOptions> serverOptions(HostPort address) {
+    public Future<NetServerOptions> serverOptions(HostPort address) {
         NetServerOptions options = new NetServerOptions()
                 .setHost(address.host())
                 .setPort(address.port())

@@ -1,6 +1,5 @@
 package dev.bourse.admin;
 
-import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.http.Origin;
 import io.vertx.core.http.HttpClientOptions;
@@ -28,8 +27,9 @@ public record GatewayEndpoint(String host, int port, Optional<Path> certificate)
         return options;
     }
 
-    static GatewayEndpoint of(GatewayOptions options, int port) {
+    /** The endpoint of a gateway that listens on this port. */
+    public static GatewayEndpoint of(AdminOptions options, int port) {
         return new GatewayEndpoint(
-                options.address().local().host(), port, options.tls().map(GatewayOptions.Tls::certificate));
+                options.address().local().host(), port, options.tls().map(AdminOptions.Tls::certificate));
     }
 }

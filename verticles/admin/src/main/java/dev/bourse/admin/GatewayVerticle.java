@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Gives a gateway its context. The gateway's timers and listeners end when the verticle is undeployed. */
-final class GatewayVerticle extends VerticleBase {
+public final class GatewayVerticle extends VerticleBase {
     private final Function<GatewayVerticle, Future<?>> wiring;
     private final List<Supplier<Future<Void>>> stops = new ArrayList<>();
 
@@ -20,19 +20,19 @@ final class GatewayVerticle extends VerticleBase {
     }
 
     /** @param wiring creates and starts the gateway, on the new context */
-    static <T> Future<T> deploy(Vertx vertx, Function<GatewayVerticle, Future<T>> wiring) {
+    public static <T> Future<T> deploy(Vertx vertx, Function<GatewayVerticle, Future<T>> wiring) {
         Promise<T> started = Promise.promise();
         return vertx.deployVerticle(
                         new GatewayVerticle(verticle -> wiring.apply(verticle).onComplete(started)))
                 .compose(deployed -> started.future());
     }
 
-    Context context() {
+    public Context context() {
         return context;
     }
 
     /** Adds a step that runs when the verticle stops, after the steps that were added before. */
-    void onStop(Supplier<Future<Void>> step) {
+    public void onStop(Supplier<Future<Void>> step) {
         stops.add(step);
     }
 
@@ -48,5 +48,16 @@ final class GatewayVerticle extends VerticleBase {
             stopped = stopped.compose(previous -> step.get());
         }
         return stopped;
+    }
+
+    /**
+     * Undeploys the verticles first, because Vert.x closes its pool of connections before its verticles, which need the
+     * pool for their last changes.
+     */
+    public static Future<Void> close(Vertx vertx) {
+        // A plain promise, because a future of this Vert.x could not call its listeners after the close.
+        return Future.future(closed -> Future.join(
+                        vertx.deploymentIDs().stream().map(vertx::undeploy).toList())
+                .onComplete(undeployed -> vertx.close().onComplete(closed)));
     }
 }

@@ -65,7 +65,7 @@ public record NetworkOptions(
     }
 
     /** Reads the limits that can change while the gateway runs. */
-    static RateLimiter.Limits rates(Settings settings) {
+    public static RateLimiter.Limits rates(Settings settings) {
         return new RateLimiter.Limits(
                 settings.integer("gateway.address-rate", 1_000, 1, 10_000_000),
                 settings.integer("gateway.caller-rate", 500, 1, 10_000_000));

@@ -2,7 +2,7 @@ package dev.bourse.admin;
 
 import dev.bourse.admin.store.Folder;
 import dev.bourse.admin.store.Mismatch;
-import dev.bourse.admin.store.database.GatewayDatabase;
+import dev.bourse.admin.store.database.AdminDatabase;
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.access.Secret;
@@ -20,19 +20,19 @@ import java.security.SecureRandom;
  *
  * @param isNewSecret whether the file of the secret was missing, so that this start has created it
  */
-record Storage(Folder folder, boolean isNewSecret, Secret secret, Database database) {
+public record Storage(Folder folder, boolean isNewSecret, Secret secret, Database database) {
     /** Opens the folder, and creates or updates the tables. Waits until the database answers. */
-    static Future<Storage> open(
+    public static Future<Storage> open(
             Vertx vertx, StorageOptions options, DatabaseOptions database, MarketOptions market, Clock clock) {
         return vertx.executeBlocking(() -> new Storage(
                         openFolder(options),
                         !Files.exists(options.secretFile()),
                         Folder.secret(options.secretFile(), new SecureRandom()),
                         Database.of(vertx, database)))
-                .compose(opened -> GatewayDatabase.prepare(opened.database(), opened.secret())
+                .compose(opened -> AdminDatabase.prepare(opened.database(), opened.secret())
                         .compose(other -> other.map(fingerprint -> opened.onOtherSecret(options, fingerprint, clock))
                                 .orElseGet(Future::succeededFuture))
-                        .compose(prepared -> GatewayDatabase.declare(opened.database(), market))
+                        .compose(prepared -> AdminDatabase.declare(opened.database(), market))
                         .map(opened)
                         .onFailure(refused -> opened.close()));
     }
@@ -41,7 +41,7 @@ record Storage(Folder folder, boolean isNewSecret, Secret secret, Database datab
         Mismatch mismatch =
                 Mismatch.ofSecret(database.options().address(), fingerprint, options.secretFile(), isNewSecret);
         if (options.accepted().contains(mismatch.code())) {
-            return GatewayDatabase.replaceSecret(database, secret, mismatch.accept(clock))
+            return AdminDatabase.replaceSecret(database, secret, mismatch.accept(clock))
                     .mapEmpty();
         }
         // Delete a secret file that this start has created, since the operator has to put the right one there.
@@ -51,7 +51,7 @@ record Storage(Folder folder, boolean isNewSecret, Secret secret, Database datab
     }
 
     /** Closes the folder. The connections end with their Vert.x. */
-    void close() {
+    public void close() {
         folder.close();
     }
 

@@ -26,7 +26,8 @@ record ProcessOptions(
         boolean supervised,
         boolean killable) {
     /** The groups that persist the analysis by default. */
-    private static final Set<String> ANALYSIS_GROUPS = Set.of("data", "state", "classification", "web", "history");
+    private static final Set<String> ANALYSIS_GROUPS =
+            Set.of("data", "state", "classification", "web", "history", "admin");
 
     /**
      * @param groups the groups of the process. A process with several groups joins no cluster unless the settings say

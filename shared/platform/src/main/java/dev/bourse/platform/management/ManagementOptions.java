@@ -35,7 +35,7 @@ public record ManagementOptions(HostPort address, Optional<String> token, HttpOp
             case "classification" -> 9083;
             case "web" -> 9084;
             case "exchange" -> 9085;
-            case "gateway" -> 9086;
+            case "gateway", "admin" -> 9086;
             case "marketdata" -> 9087;
             case "reporting" -> 9089;
             case "history" -> 9091;

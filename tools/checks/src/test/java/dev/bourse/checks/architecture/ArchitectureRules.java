@@ -56,6 +56,7 @@ final class ArchitectureRules {
             "state",
             "classification",
             "web",
+            "admin",
             "exchange",
             "gateway",
             "marketdata",
@@ -348,12 +349,13 @@ final class ArchitectureRules {
                 root + ".database..",
                 root + ".files.."));
         if (group.equals("gateway")) {
+            allowed.add(root + ".admin..");
             // The protocol that it serves.
             allowed.add(root + ".client..");
         }
         if (group.equals("fix") || group.equals("dialect")) {
             // Each adds protocols to the gateway, with its users, rights and limits.
-            allowed.add(root + ".gateway..");
+            allowed.addAll(List.of(root + ".gateway..", root + ".admin.."));
             // Its market data comes from the same model as that of the other APIs.
             allowed.addAll(
                     List.of(root + ".marketdata.market", root + ".marketdata.trade", root + ".marketdata.candle"));

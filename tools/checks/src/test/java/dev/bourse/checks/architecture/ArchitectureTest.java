@@ -97,7 +97,8 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(ROOT + ".gateway", backOffice)
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(backOffice)
+                .resideInAnyPackage(
+                        backOffice, ROOT + ".admin.users", ROOT + ".admin.alerts", ROOT + ".admin.console..")
                 .because("the way of an order can be read and changed without the back office")
                 .check(CLASSES);
     }

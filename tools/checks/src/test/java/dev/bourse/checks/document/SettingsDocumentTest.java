@@ -2,6 +2,7 @@ package dev.bourse.checks.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.admin.AdminGroup;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.dialect.DialectGroup;
@@ -123,6 +124,7 @@ class SettingsDocumentTest {
                 new StateGroup(),
                 new ClassificationGroup(),
                 new WebGroup(),
+                new AdminGroup(),
                 new ExchangeGroup(),
                 DialectGroup.including(new GatewayGroup()),
                 new MarketDataGroup(settings -> {

@@ -1,6 +1,6 @@
 package dev.bourse.cli.backup;
 
-import dev.bourse.admin.store.database.GatewayDatabase;
+import dev.bourse.admin.store.database.AdminDatabase;
 import dev.bourse.cli.site.Site;
 import dev.bourse.database.SchemaDump;
 import dev.bourse.exchange.archive.ArchiveContents;
@@ -242,7 +242,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
         Path secret = of(Store.SECRETS).resolve(Site.GATEWAY_SECRET);
         if (has(Store.SECRETS)
                 && fingerprint.isPresent()
-                && !GatewayDatabase.fingerprint(
+                && !AdminDatabase.fingerprint(
                                 Secret.ofText(Files.readString(secret).strip()))
                         .equals(fingerprint.get())) {
             faults.add("the users in the database were created with a different secret from the one in"

@@ -1,5 +1,6 @@
 package dev.bourse.cli.cluster;
 
+import dev.bourse.admin.AdminGroup;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.dialect.DialectGroup;
@@ -23,6 +24,7 @@ public enum GroupName {
     STATE,
     CLASSIFICATION,
     WEB,
+    ADMIN,
     EXCHANGE,
     GATEWAY,
     MARKETDATA,
@@ -47,6 +49,7 @@ public enum GroupName {
             case STATE -> new StateGroup();
             case CLASSIFICATION -> new ClassificationGroup();
             case WEB -> new WebGroup();
+            case ADMIN -> new AdminGroup();
             case EXCHANGE -> ExchangeApplication.group();
             case GATEWAY -> DialectGroup.including(GatewayApplication.group());
             case MARKETDATA -> MarketDataApplication.group();

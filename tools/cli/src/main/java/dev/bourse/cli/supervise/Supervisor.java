@@ -1,5 +1,6 @@
 package dev.bourse.cli.supervise;
 
+import dev.bourse.admin.users.FirstPassword;
 import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.gateway.GatewayGroup;
@@ -183,7 +184,7 @@ final class Supervisor {
 
     /** All other lines are only written to the log. */
     private void onLine(String line) {
-        if (line.startsWith(GatewayGroup.SIGN_IN)
+        if (line.startsWith(FirstPassword.SIGN_IN)
                 || line.startsWith(GatewayGroup.MARKET)
                 || line.startsWith(ParticipantsGroup.TROUBLE)) {
             loop.execute(() -> events.print(line));

@@ -1,10 +1,10 @@
 package dev.bourse.admin.alerts;
 
+import dev.bourse.admin.call.AdminContext;
 import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.ExchangeView.Listing;
 import dev.bourse.admin.call.Request;
 import dev.bourse.admin.users.RandomIds;
-import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
@@ -29,7 +29,7 @@ final class AlertCalls {
     private static final int REMEMBERED = 10_000;
     private static final String NO_ANALYSIS = "Alerts require the signal pipeline, which is not responding";
 
-    private final FeatureContext gateway;
+    private final AdminContext admin;
     private final AlertBooks books;
     private final AnalysisChecks analysis;
     private final WebhookClient client;
@@ -43,13 +43,13 @@ final class AlertCalls {
     private final TokenBuckets<String> lookups = new TokenBuckets<>(0.1, 10, REMEMBERED);
 
     AlertCalls(
-            FeatureContext gateway,
+            AdminContext admin,
             AlertBooks books,
             AnalysisChecks analysis,
             WebhookClient client,
             Deliveries deliveries,
             SecureRandom random) {
-        this.gateway = gateway;
+        this.admin = admin;
         this.books = books;
         this.analysis = analysis;
         this.client = client;
@@ -77,7 +77,7 @@ final class AlertCalls {
         if (request.parameters().version().textOr("").equals(known)) {
             return Future.succeededFuture(Reply.ok(new Api.AlertList().version(known)));
         }
-        reads.admit(user, gateway.clock().monotonicNanos());
+        reads.admit(user, admin.clock().monotonicNanos());
         return all(user);
     }
 
@@ -124,7 +124,7 @@ final class AlertCalls {
     private Future<Alert> onScan(String id, Body.NewAlert body, String user) {
         String scan = body.scan().text();
         String name = body.name().textOr("");
-        return analysis.check(List.of(AlertJson.condition(scan, user, gateway.users())))
+        return analysis.check(List.of(AlertJson.condition(scan, user, admin.users())))
                 .otherwise(List.of(new Api.ConditionResult().status("unavailable")))
                 .map(List::getFirst)
                 .map(result -> switch (result.status()) {
@@ -133,7 +133,7 @@ final class AlertCalls {
                                 id,
                                 "",
                                 new Alert.OnScan(scan, name, result.symbols()),
-                                gateway.marketClock().millis() * 1_000,
+                                admin.marketClock().millis() * 1_000,
                                 0);
                     case "unknown" ->
                         throw Problem.of(
@@ -166,11 +166,7 @@ final class AlertCalls {
     /** Returns the instrument's current state, and refuses an alert that could never fire. */
     private Future<Api.ConditionResult> present(Body.NewAlert body) {
         String symbol = body.symbol().text(Instrument.LONGEST_SYMBOL);
-        if (gateway.exchange()
-                .model()
-                .instrument(symbol)
-                .filter(ListedInstrument::isDelisted)
-                .isPresent()) {
+        if (admin.exchange().listing(symbol).filter(Listing::isDelisted).isPresent()) {
             throw Problem.of(ErrorCode.INSTRUMENT_DELISTED, "The instrument " + symbol + " is delisted")
                     .field("symbol");
         }
@@ -202,9 +198,8 @@ final class AlertCalls {
 
     /** The analysis may know a listed instrument only from its first trade on. */
     private Api.ConditionResult beforeFirstTrade(String symbol) {
-        ListedInstrument listed = gateway.exchange()
-                .model()
-                .instrument(symbol)
+        Listing listed = admin.exchange()
+                .listing(symbol)
                 .orElseThrow(
                         () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
                                 .field("symbol"));
@@ -214,13 +209,10 @@ final class AlertCalls {
     /** While the analysis has no price of a listed instrument, the exchange gives price and time. */
     private Api.ConditionResult withPrice(Api.ConditionResult present) {
         if (present.price().isEmpty()) {
-            present.symbol().flatMap(gateway.exchange().model()::instrument).ifPresent(listed -> {
-                long ticks = listed.lastPrice() > 0
-                        ? listed.lastPrice()
-                        : listed.rules().referencePrice();
-                present.price(listed.tick().text(ticks))
-                        .nextTime(gateway.marketClock().millis() * 1_000);
-            });
+            present.symbol()
+                    .flatMap(admin.exchange()::listing)
+                    .ifPresent(listed -> present.price(listed.price())
+                            .nextTime(admin.marketClock().millis() * 1_000));
         }
         return present;
     }
@@ -233,11 +225,11 @@ final class AlertCalls {
     private Future<Reply> setWebhook(Request request) {
         String user = admit(request);
         String url = new Body.NewAlertWebhook(request.body()).url().text();
-        lookups.admit(user, gateway.clock().monotonicNanos());
+        lookups.admit(user, admin.clock().monotonicNanos());
         byte[] bytes = new byte[SECRET_BYTES];
         random.nextBytes(bytes);
         String secret = "whsec_" + Base64.getEncoder().encodeToString(bytes);
-        return client.locate(WebhookTargets.parse(url), gateway.users().isVerified(user))
+        return client.locate(WebhookTargets.parse(url), admin.users().isVerified(user))
                 .recover(failure -> Future.failedFuture(
                         failure instanceof Problem
                                 ? failure
@@ -257,8 +249,8 @@ final class AlertCalls {
     /** Applies the rate limit for changes, and returns the user's name. */
     private String admit(Request request) {
         String user = request.principal().user();
-        (gateway.users().isVerified(user) ? verifiedChanges : otherChanges)
-                .admit(user, gateway.clock().monotonicNanos());
+        (admin.users().isVerified(user) ? verifiedChanges : otherChanges)
+                .admit(user, admin.clock().monotonicNanos());
         return user;
     }
 

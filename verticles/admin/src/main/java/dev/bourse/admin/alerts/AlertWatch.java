@@ -1,10 +1,8 @@
 package dev.bourse.admin.alerts;
 
 import dev.bourse.admin.alerts.AlertRound.Waiting;
-import dev.bourse.exchange.protocol.ActionKind;
-import dev.bourse.exchange.state.CorporateAction;
-import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.admin.call.AdminContext;
+import dev.bourse.admin.call.ExchangeView.Listing;
 import dev.bourse.market.bar.Split;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.cluster.ConditionChecks;
@@ -14,6 +12,8 @@ import io.vertx.core.Promise;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -31,10 +31,11 @@ final class AlertWatch {
     /** By how much the numbers of firings jump on a new timeline. */
     private static final long NUMBER_STEP = 1_000_000_000;
 
-    private final FeatureContext gateway;
+    private final AdminContext admin;
     private final AlertBooks books;
     private final AnalysisChecks analysis;
     private final Supplier<String> ids;
+    private final LongSupplier restoreTime;
     private final Counter fired;
     private final Counter unchecked;
     /** Anybody can register thousands of users. Their alerts must not delay those of the verified ones. */
@@ -53,17 +54,23 @@ final class AlertWatch {
         }
     }
 
-    AlertWatch(FeatureContext gateway, AlertBooks books, AnalysisChecks analysis, Supplier<String> ids) {
-        this.gateway = gateway;
+    AlertWatch(
+            AdminContext admin,
+            AlertBooks books,
+            AnalysisChecks analysis,
+            Supplier<String> ids,
+            LongSupplier restoreTime) {
+        this.restoreTime = restoreTime;
+        this.admin = admin;
         this.books = books;
         this.analysis = analysis;
         this.ids = ids;
         ofVerified = new Lane(new AlertRound(books::waiting));
         ofUnverified = new Lane(new AlertRound(books::waiting));
-        fired = gateway.telemetry().counter("alerts.fired", "alerts that this gateway has fired");
-        unchecked = gateway.telemetry()
+        fired = admin.telemetry().counter("alerts.fired", "alerts that this gateway has fired");
+        unchecked = admin.telemetry()
                 .counter("alerts.unchecked", "Alert checks retried because the signal pipeline did not respond");
-        gateway.telemetry()
+        admin.telemetry()
                 .gauge(
                         "alerts.waiting",
                         "Pending alerts across all users",
@@ -88,12 +95,12 @@ final class AlertWatch {
         }
         Future.succeededFuture(round.batch(ConditionChecks.MAX_CONDITIONS))
                 .compose(batch -> check(round, batch))
-                .onComplete(checked -> gateway.vertx().setTimer(PAUSE_MILLIS, paused -> checkRest(round, ended)));
+                .onComplete(checked -> admin.vertx().setTimer(PAUSE_MILLIS, paused -> checkRest(round, ended)));
     }
 
     private Future<?> check(AlertRound round, List<Waiting> batch) {
         return analysis.check(batch.stream()
-                        .map(waiting -> AlertJson.condition(waiting, gateway.users()))
+                        .map(waiting -> AlertJson.condition(waiting, admin.users()))
                         .toList())
                 .andThen(answer -> {
                     if (answer.failed()) {
@@ -107,7 +114,7 @@ final class AlertWatch {
                     }
                 })
                 .compose(results -> {
-                    List<CorporateAction> splits = splits();
+                    Function<String, List<Split>> splits = admin.exchange().splits();
                     return Future.join(IntStream.range(0, batch.size())
                             .mapToObj(index -> take(round, batch.get(index), results.get(index), splits))
                             .toList());
@@ -115,14 +122,13 @@ final class AlertWatch {
     }
 
     private Future<?> take(
-            AlertRound round, Waiting waiting, Api.ConditionResult result, List<CorporateAction> splits) {
+            AlertRound round, Waiting waiting, Api.ConditionResult result, Function<String, List<Split>> splits) {
         Alert alert = waiting.alert();
         if (alert.condition() instanceof Alert.OnScan) {
             return takeScan(waiting, result);
         }
-        Optional<ListedInstrument> listed = gateway.exchange().model().instrument(alert.symbol());
-        String symbol =
-                result.symbol().orElse(listed.map(ListedInstrument::symbol).orElse(alert.symbol()));
+        Optional<Listing> listed = admin.exchange().listing(alert.symbol());
+        String symbol = result.symbol().orElse(listed.map(Listing::symbol).orElse(alert.symbol()));
         if (!symbol.equals(alert.symbol())) {
             return replace(waiting, alert.named(symbol));
         }
@@ -132,7 +138,7 @@ final class AlertWatch {
             return Future.succeededFuture();
         }
         if (status.equals("split")) {
-            return gateway.exchange().caughtUp().compose(current -> replace(waiting, afterSplits(alert, result)));
+            return admin.exchange().caughtUp().compose(current -> replace(waiting, afterSplits(alert, result)));
         }
         long searchTime = result.searchTime().orElse(0L);
         List<Split> untold = lacking(alert, splits, searchTime / 1_000 - 1);
@@ -156,9 +162,9 @@ final class AlertWatch {
      * The field whose value no longer exists, or empty. The exchange decides about the symbol, because the analysis
      * knows a listed instrument only from its first trade on, and keeps a delisted one.
      */
-    private static String missing(Api.ConditionResult result, Optional<ListedInstrument> listed) {
+    private static String missing(Api.ConditionResult result, Optional<Listing> listed) {
         String field = result.missing().orElse("");
-        if (listed.filter(ListedInstrument::isDelisted).isPresent()) {
+        if (listed.filter(Listing::isDelisted).isPresent()) {
             return "symbol";
         }
         return listed.isPresent() && field.equals("symbol") ? "" : field;
@@ -176,12 +182,9 @@ final class AlertWatch {
                     ? Future.succeededFuture()
                     : replace(waiting, alert.without(missing));
         }
-        long now = gateway.marketClock().millis() * 1_000;
-        UnaryOperator<String> present = symbol -> gateway.exchange()
-                .model()
-                .instrument(symbol)
-                .map(ListedInstrument::symbol)
-                .orElse(symbol);
+        long now = admin.marketClock().millis() * 1_000;
+        UnaryOperator<String> present =
+                symbol -> admin.exchange().listing(symbol).map(Listing::symbol).orElse(symbol);
         return alert.scanned(result.symbols(), now, present)
                 .<Future<?>>map(step -> step.entered().isEmpty()
                         ? replace(waiting, step.next())
@@ -192,7 +195,7 @@ final class AlertWatch {
     /** @param next takes the place of an alert that firing leaves as it is */
     private Future<?> fire(Waiting waiting, Firing.Cause cause, Alert next) {
         String id = ids.get();
-        long skipped = gateway.exchange().model().timelines().current().offset(NUMBER_STEP);
+        long skipped = admin.exchange().restoreOffset(NUMBER_STEP) + restoreTime.getAsLong();
         String user = waiting.user();
         return books.change(
                         user,
@@ -211,34 +214,21 @@ final class AlertWatch {
                 result.splitTime().orElseThrow(),
                 result.newShares().orElseThrow(),
                 result.oldShares().orElseThrow());
-        List<Split> splits = lacking(alert, splits(), last.time() / 1_000).stream()
+        List<Split> splits = lacking(alert, admin.exchange().splits(), last.time() / 1_000).stream()
                 .map(split -> new Split(last.time(), split.newShares(), split.oldShares()))
                 .toList();
         return after(alert, splits.isEmpty() ? List.of(last) : splits);
     }
 
-    private List<CorporateAction> splits() {
-        return gateway.exchange().model().actions().before(Long.MAX_VALUE).stream()
-                .filter(action -> action.isApplied(ActionKind.SPLIT))
-                .toList();
-    }
-
     /** The splits up to a time for which an alert's price has not been adjusted yet, oldest first. */
-    private List<Split> lacking(Alert alert, List<CorporateAction> splits, long untilMillis) {
-        if (splits.isEmpty() || !(alert.condition() instanceof Alert.OnPrice)) {
+    private static List<Split> lacking(Alert alert, Function<String, List<Split>> splits, long untilMillis) {
+        if (!(alert.condition() instanceof Alert.OnPrice)) {
             return List.of();
         }
         // An analysis that has lost its state forgets earlier splits, but those happened before the alert's start.
         long includedMillis = Math.max(alert.splitTime(), alert.startTime() - 1_000) / 1_000;
-        return gateway.exchange().model().instrument(alert.symbol()).stream()
-                .flatMap(listed -> splits.stream()
-                        .filter(action -> action.asset() == listed.base().id()))
-                .filter(action ->
-                        action.timeMicros() / 1_000 > includedMillis && action.timeMicros() / 1_000 <= untilMillis)
-                .map(action -> new Split(
-                        action.timeMicros(),
-                        action.terms().newShares(),
-                        action.terms().oldShares()))
+        return splits.apply(alert.symbol()).stream()
+                .filter(split -> split.time() / 1_000 > includedMillis && split.time() / 1_000 <= untilMillis)
                 .sorted(Comparator.comparingLong(Split::time))
                 .toList();
     }

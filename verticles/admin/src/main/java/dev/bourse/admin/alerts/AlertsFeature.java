@@ -1,11 +1,10 @@
 package dev.bourse.admin.alerts;
 
+import dev.bourse.admin.call.AdminContext;
 import dev.bourse.admin.call.Calls;
 import dev.bourse.admin.call.Feature;
-import dev.bourse.admin.store.AlertStore;
+import dev.bourse.admin.store.AdminStores;
 import dev.bourse.admin.users.RandomIds;
-import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
@@ -21,28 +20,26 @@ public final class AlertsFeature implements Feature {
     private static final long FOLLOW_MILLIS = 500;
     private static final long FORGET_MILLIS = 60_000;
 
-    private final FeatureContext gateway;
+    private final AdminContext admin;
     private final AlertBooks books;
     private final AlertWatch watch;
     private final Deliveries deliveries;
     private final AlertCalls alertCalls;
 
-    /** @param secret encrypts the webhooks */
-    public AlertsFeature(
-            FeatureContext gateway, WebhookTargets targets, AlertStore store, Secret secret, AnalysisChecks analysis) {
-        this.gateway = gateway;
+    public AlertsFeature(AdminContext admin, WebhookTargets targets, AdminStores stores, AnalysisChecks analysis) {
+        this.admin = admin;
         SecureRandom random = new SecureRandom();
         WebhookClient client = new WebhookClient(
-                gateway.context(),
+                admin.context(),
                 targets,
                 WebhookClient.Resolver.SYSTEM,
                 new HttpClientOptions(),
                 WebhookClient.Timeouts.DEFAULT,
-                gateway.clock());
-        books = new AlertBooks(store, new AlertJson(secret, random), gateway.users());
-        watch = new AlertWatch(gateway, books, analysis, () -> RandomIds.next(random));
-        deliveries = new Deliveries(gateway, books, client);
-        alertCalls = new AlertCalls(gateway, books, analysis, client, deliveries, random);
+                admin.clock());
+        books = new AlertBooks(stores.alerts(), new AlertJson(stores.secret(), random), admin.users());
+        watch = new AlertWatch(admin, books, analysis, () -> RandomIds.next(random), stores::restoreTime);
+        deliveries = new Deliveries(admin, books, client);
+        alertCalls = new AlertCalls(admin, books, analysis, client, deliveries, random);
     }
 
     @Override
@@ -57,11 +54,11 @@ public final class AlertsFeature implements Feature {
         repeat(FORGET_MILLIS, books::forgetRemoved);
         repeat(ROUND_MILLIS, () -> watch.round(/* verified= */ true));
         repeat(ROUND_MILLIS, () -> watch.round(/* verified= */ false));
-        gateway.vertx().setPeriodic(ROUND_MILLIS, timer -> deliveries.sendDue());
+        admin.vertx().setPeriodic(ROUND_MILLIS, timer -> deliveries.sendDue());
     }
 
     private void repeat(long pauseMillis, Supplier<Future<?>> work) {
-        gateway.vertx()
+        admin.vertx()
                 .setTimer(
                         pauseMillis,
                         timer -> Future.succeededFuture()

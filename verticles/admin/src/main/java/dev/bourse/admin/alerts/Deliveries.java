@@ -2,7 +2,7 @@ package dev.bourse.admin.alerts;
 
 import dev.bourse.admin.alerts.AlertBook.Outcome;
 import dev.bourse.admin.alerts.AlertBook.Webhook;
-import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.admin.call.AdminContext;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -20,7 +20,7 @@ final class Deliveries {
     private static final int MAX_VERIFIED = 48;
     private static final int MAX_UNVERIFIED = 16;
 
-    private final FeatureContext gateway;
+    private final AdminContext admin;
     private final AlertBooks books;
     private final WebhookClient client;
     private final Counter delivered;
@@ -28,8 +28,8 @@ final class Deliveries {
     private final Set<String> verified = new HashSet<>();
     private final Set<String> unverified = new HashSet<>();
 
-    Deliveries(FeatureContext gateway, AlertBooks books, WebhookClient client) {
-        this.gateway = gateway;
+    Deliveries(AdminContext admin, AlertBooks books, WebhookClient client) {
+        this.admin = admin;
         this.books = books;
         this.client = client;
         delivered = requests("delivered");
@@ -37,12 +37,12 @@ final class Deliveries {
     }
 
     private Counter requests(String outcome) {
-        return gateway.telemetry().counter("alerts.webhooks", "Requests to user webhooks", "outcome", outcome);
+        return admin.telemetry().counter("alerts.webhooks", "Requests to user webhooks", "outcome", outcome);
     }
 
     /** Starts the attempts that are due. The users who have waited longest come first. */
     void sendDue() {
-        long now = gateway.clock().millis();
+        long now = admin.clock().millis();
         books.sending().stream()
                 .filter(book ->
                         book.getValue().due(now, books.limits(book.getKey())).isPresent())
@@ -53,7 +53,7 @@ final class Deliveries {
                         .orElse(0L)))
                 .map(Map.Entry::getKey)
                 .forEach(user -> {
-                    boolean isVerified = gateway.users().isVerified(user);
+                    boolean isVerified = admin.users().isVerified(user);
                     Set<String> sending = isVerified ? verified : unverified;
                     if (sending.size() < (isVerified ? MAX_VERIFIED : MAX_UNVERIFIED) && sending.add(user)) {
                         // If the store fails, the firing stays due.
@@ -64,7 +64,7 @@ final class Deliveries {
 
     /** Sends a message that belongs to no alert, once. */
     Future<Outcome> test(String user, String id) {
-        long now = gateway.clock().millis();
+        long now = admin.clock().millis();
         return books.change(user, book -> book.beginTest(now, books.limits(user)))
                 .map(change -> change.after().webhook().orElseThrow())
                 .compose(webhook -> post(
@@ -96,7 +96,7 @@ final class Deliveries {
     }
 
     private Future<Outcome> post(String user, Webhook webhook, SignedMessage message) {
-        return client.post(webhook, message, gateway.users().isVerified(user))
+        return client.post(webhook, message, admin.users().isVerified(user))
                 .onSuccess(outcome -> (outcome.delivered() ? delivered : failed).increment());
     }
 }

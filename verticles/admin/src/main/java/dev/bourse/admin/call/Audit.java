@@ -10,7 +10,6 @@ import dev.bourse.admin.audit.AuditEntry.Outcome;
 import dev.bourse.admin.audit.AuditQuery;
 import dev.bourse.admin.identity.Users;
 import dev.bourse.admin.store.AuditLog;
-import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.api.Api;
@@ -122,7 +121,7 @@ public final class Audit {
     /** One for each session, so that an attacker with a stolen session cannot stop the owner from locking them out. */
     private final TokenBuckets<String> reserves = new TokenBuckets<>(0.01, 25, MAX_REMEMBERED);
 
-    public Audit(AuditLog log, Users users, ExchangeService exchange, Clock clock) {
+    public Audit(AuditLog log, Users users, ExchangeView exchange, Clock clock) {
         this.log = log;
         values = new ChangedValues(users, exchange);
         this.clock = clock;

@@ -1,7 +1,6 @@
 package dev.bourse.admin.call;
 
 import dev.bourse.admin.identity.SecondFactorCodes;
-import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
@@ -25,7 +24,7 @@ public final class Calls {
     private final Map<Call, Handler> handlers = new EnumMap<>(Call.class);
     private final Map<Call, Guard> guards = new EnumMap<>(Call.class);
     private final Set<Call> independent = EnumSet.noneOf(Call.class);
-    private final ExchangeService exchange;
+    private final ExchangeView exchange;
     private final Contract contract;
     private final Audit audit;
     private final SecondFactorCheck secondFactors;
@@ -38,7 +37,7 @@ public final class Calls {
      * @param trading records the time in which a trading call is checked and becomes a command
      */
     public Calls(
-            ExchangeService exchange,
+            ExchangeView exchange,
             Contract contract,
             Audit audit,
             SecondFactorCheck secondFactors,

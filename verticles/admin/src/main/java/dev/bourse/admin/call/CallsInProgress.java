@@ -2,7 +2,6 @@ package dev.bourse.admin.call;
 
 import dev.bourse.admin.access.CallPriority;
 import dev.bourse.admin.identity.Users;
-import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.FairPool;
@@ -50,19 +49,22 @@ public final class CallsInProgress {
     private final FairPool cancels;
     private final FairPool database =
             new FairPool("database requests", FairPool.Shares.inParts(MAX_OF_DATABASE, PARTS));
-    private final int share;
+    private final int maxPlaces;
 
-    /** @param maxCommands calls of all parties, and as many cancels */
-    public CallsInProgress(Users users, int maxCommands) {
+    /**
+     * @param maxCommands calls of all parties, and as many cancels
+     * @param maxBatch commands in one request
+     */
+    public CallsInProgress(Users users, int maxCommands, int maxBatch) {
         this.users = users;
         FairPool.Shares shares = FairPool.Shares.inParts(maxCommands, PARTS);
-        share = shares.ofUser();
+        maxPlaces = Math.min(shares.ofUser(), maxBatch);
         calls = new FairPool("requests and commands", shares);
         cancels = new FairPool("cancels", shares);
     }
 
     /** Executes a call if its party is within its quota. Each command of a batch counts separately. */
-    Future<Reply> execute(Call call, Request request, Supplier<Future<Reply>> answer) {
+    public Future<Reply> execute(Call call, Request request, Supplier<Future<Reply>> answer) {
         if (CallPriority.limitsItself(call)) {
             return answer.get();
         }
@@ -77,7 +79,7 @@ public final class CallsInProgress {
     }
 
     private <T> Future<T> execute(FairPool pool, Request request, int commands, Supplier<Future<T>> answer) {
-        int places = Math.clamp(commands, 1, Math.min(share, ExchangeClient.MAX_TOGETHER));
+        int places = Math.clamp(commands, 1, maxPlaces);
         try {
             return during(pool, users.party(request.principal(), request.address()), places, answer);
         } catch (Problem refused) {

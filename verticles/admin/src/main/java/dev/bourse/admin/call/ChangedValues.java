@@ -4,9 +4,7 @@ import dev.bourse.admin.identity.AccountClaim;
 import dev.bourse.admin.identity.Key;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
-import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.json.Documents;
-import dev.bourse.gateway.json.FirmDocuments;
+import dev.bourse.admin.store.UserDocuments;
 import dev.bourse.platform.request.Body;
 import dev.bourse.platform.request.Call;
 import dev.bourse.platform.request.Field;
@@ -20,9 +18,9 @@ import java.util.Optional;
  */
 final class ChangedValues {
     private final Users users;
-    private final ExchangeService exchange;
+    private final ExchangeView exchange;
 
-    ChangedValues(Users users, ExchangeService exchange) {
+    ChangedValues(Users users, ExchangeView exchange) {
         this.users = users;
         this.exchange = exchange;
     }
@@ -42,17 +40,7 @@ final class ChangedValues {
                     RESET_SECOND_FACTOR,
                     END_SESSIONS,
                     REVOKE_USER_KEY -> user(text(request.parameters().user()));
-            case VERIFY, KILL_SWITCH, SET_CREDIT_LIMIT, LIQUIDATE ->
-                account(text(request.parameters().account()));
-            case DEPOSIT -> account(text(new Body.Deposit(request.body()).account()));
-            case CHANGE_TRANSFER, ANSWER_PAYMENT ->
-                transfer(text(request.parameters().id()));
-            case CHANGE_PHASE ->
-                exchange.model()
-                        .instrument(text(request.parameters().symbol()))
-                        .map(listed -> Documents.instrument(listed, exchange.model(), exchange.isPrefunded())
-                                .json());
-            default -> Optional.empty();
+            default -> exchange.changedValue(call, request);
         };
     }
 
@@ -62,25 +50,6 @@ final class ChangedValues {
 
     private Optional<JsonObject> user(String name) {
         return users.user(name).map(ChangedValues::document);
-    }
-
-    private Optional<JsonObject> account(String number) {
-        return number.matches("\\d{1,9}")
-                ? exchange.model()
-                        .account(Integer.parseInt(number))
-                        .map(account -> account.isFirm()
-                                ? FirmDocuments.summary(account).json()
-                                : Documents.account(account, exchange.model()).json())
-                : Optional.empty();
-    }
-
-    private Optional<JsonObject> transfer(String id) {
-        return id.matches("\\d{1,18}")
-                ? exchange.model()
-                        .transfers()
-                        .find(Long.parseLong(id))
-                        .map(found -> Documents.transfer(found).json())
-                : Optional.empty();
     }
 
     private static JsonObject document(User user) {
@@ -97,7 +66,7 @@ final class ChangedValues {
         user.claim().map(AccountClaim::account).ifPresent(account -> json.put("account", account));
         user.membership()
                 .ifPresent(member ->
-                        json.put("membership", FirmDocuments.membership(member).json()));
+                        json.put("membership", UserDocuments.membership(member).json()));
         return json;
     }
 

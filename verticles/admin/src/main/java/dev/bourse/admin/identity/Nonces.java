@@ -1,6 +1,6 @@
 package dev.bourse.admin.identity;
 
-import dev.bourse.exchange.risk.Shares;
+import dev.bourse.market.arithmetic.FairShare;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +15,8 @@ import java.util.Set;
  * room, the request is rejected, because a nonce that is not stored allows a replay. Not thread-safe.
  */
 public final class Nonces {
+    private static final int SHARE_DIVISOR = 8;
+
     private final long lifetimeMillis;
     private final int maxNonces;
     private final Set<Nonce> nonces = new HashSet<>();
@@ -62,7 +64,7 @@ public final class Nonces {
         if (nonces.contains(nonce)) {
             return Verdict.REPLAYED;
         }
-        if (!Shares.admits(countByUser.getOrDefault(user, 0), nonces.size(), maxNonces, Shares.OF_ACCOUNT)) {
+        if (!FairShare.admits(countByUser.getOrDefault(user, 0), nonces.size(), maxNonces, SHARE_DIVISOR)) {
             return Verdict.NO_ROOM;
         }
         nonces.add(nonce);

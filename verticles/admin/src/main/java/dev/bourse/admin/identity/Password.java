@@ -3,6 +3,7 @@ package dev.bourse.admin.identity;
 import com.nulabinc.zxcvbn.Zxcvbn;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Field;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -127,5 +128,12 @@ public final class Password {
         byte[] hash = new byte[length];
         generator.generateBytes(password.getBytes(StandardCharsets.UTF_8), hash);
         return hash;
+    }
+
+    /** Reads a new password, which must have an allowed length. */
+    public static String read(Field field) {
+        String password = field.text();
+        check(field.name(), password);
+        return password;
     }
 }

@@ -6,6 +6,7 @@ import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.request.Field;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class Users {
     /** The prefix of the names of programs that run in the gateway's process. Nobody can register such a name. */
     public static final String INTERNAL_PREFIX = "~";
+
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{2,31}");
 
     private final Map<String, User> users = new LinkedHashMap<>();
     private final Map<String, User> bySignInName = new HashMap<>();
@@ -242,5 +246,18 @@ public final class Users {
 
     private static boolean isFree(@Nullable User owner, User changed) {
         return owner == null || owner.name().equals(changed.name());
+    }
+
+    /** Reads the name of a new user. It must be allowed and free. */
+    public String newName(Field field) {
+        String name = field.text(32);
+        if (!NAME.matcher(name).matches()) {
+            throw field.invalid("3 to 32 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit");
+        }
+        if (named(name).isPresent()) {
+            throw Problem.of(ErrorCode.USER_EXISTS, "The name " + name + " is taken")
+                    .field("user");
+        }
+        return name;
     }
 }

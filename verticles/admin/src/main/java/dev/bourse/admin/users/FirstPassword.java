@@ -3,6 +3,8 @@ package dev.bourse.admin.users;
 import dev.bourse.admin.identity.Password;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.problem.Problem;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -14,6 +16,10 @@ import java.util.Optional;
 public record FirstPassword(Optional<String> given, Password.Cost cost) {
     /** The file with the random password. The operator deletes it. */
     public static final String FILE = "operator-password";
+
+    /** The prefix of the {@link #hint}. */
+    public static final String SIGN_IN =
+            "To open the console, choose the Operate layout and log in as operator with the password in ";
 
     private static final String KEY = "gateway.operator-password";
 
@@ -33,5 +39,12 @@ public record FirstPassword(Optional<String> given, Password.Cost cost) {
     @Override
     public String toString() {
         return "FirstPassword[********]";
+    }
+
+    /** Tells the first operator how to log in. Empty once the password file is gone. */
+    public static Optional<String> hint(Path folder) {
+        return Optional.of(folder.resolve(FILE).toAbsolutePath())
+                .filter(Files::exists)
+                .map(file -> SIGN_IN + file);
     }
 }

@@ -2,6 +2,7 @@ package dev.bourse.admin.users;
 
 import static dev.bourse.platform.api.ApiDocument.unlessFalse;
 
+import dev.bourse.admin.call.AdminContext;
 import dev.bourse.admin.call.Calls;
 import dev.bourse.admin.call.Request;
 import dev.bourse.admin.identity.LoginGuard;
@@ -11,7 +12,6 @@ import dev.bourse.admin.identity.Sessions;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
 import dev.bourse.admin.store.SessionStore;
-import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
@@ -21,16 +21,14 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.request.Body;
 import dev.bourse.platform.request.Call;
-import dev.bourse.platform.request.Field;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
-import java.util.regex.Pattern;
 
 /** Registration, login, and password changes of users. */
 final class IdentityCalls {
-    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{2,31}");
+
     private static final int MAX_REMEMBERED = 100_000;
     private static final double REFRESHES_PER_SECOND = 1;
     private static final int REFRESH_BURST = 100;
@@ -53,7 +51,7 @@ final class IdentityCalls {
     private record Source(Address address, String user) {}
 
     IdentityCalls(
-            FeatureContext gateway,
+            AdminContext admin,
             UserChanges changes,
             Sessions sessions,
             SessionStore sessionStore,
@@ -61,14 +59,14 @@ final class IdentityCalls {
             SecondFactors factors,
             SecureRandom random,
             IdentityOptions options) {
-        users = gateway.users();
+        users = admin.users();
         this.changes = changes;
         this.sessions = sessions;
         this.sessionStore = sessionStore;
         this.passwords = passwords;
         this.factors = factors;
         this.random = random;
-        clock = gateway.clock();
+        clock = admin.clock();
         this.options = options;
         double perSecond = options.passwords().attemptsPerSecond();
         attempts = new TokenBuckets<>(perSecond, (int) Math.max(1, 10 * perSecond), MAX_REMEMBERED);
@@ -90,8 +88,8 @@ final class IdentityCalls {
         }
         admit(request.address());
         var body = new Body.Credentials(request.body());
-        String name = newName(body.user(), users);
-        String password = newPassword(body.password());
+        String name = users.newName(body.user());
+        String password = Password.read(body.password());
         int share = options.registration().maxUnverifiedOfAddress();
         if (users.registeredFrom(request.address()) >= share) {
             throw Problem.of(
@@ -190,7 +188,7 @@ final class IdentityCalls {
 
     private Future<Reply> changePassword(Request request) {
         var body = new Body.PasswordChange(request.body());
-        String next = newPassword(body.newPassword());
+        String next = Password.read(body.newPassword());
         boolean keepKeys = body.keepKeys().flag();
         String name = request.principal().user();
         return checkPassword(request)
@@ -221,25 +219,6 @@ final class IdentityCalls {
                     guard.succeeded(request.address(), user.name());
                     return user;
                 });
-    }
-
-    /** Reads the name of a new user. It must be allowed and free. */
-    static String newName(Field field, Users users) {
-        String name = field.text(32);
-        if (!NAME.matcher(name).matches()) {
-            throw field.invalid("3 to 32 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit");
-        }
-        if (users.named(name).isPresent()) {
-            throw Problem.of(ErrorCode.USER_EXISTS, "The name " + name + " is taken")
-                    .field("user");
-        }
-        return name;
-    }
-
-    static String newPassword(Field field) {
-        String password = field.text();
-        Password.check(field.name(), password);
-        return password;
     }
 
     private void admit(Address address) {

@@ -5,14 +5,13 @@ import static dev.bourse.platform.api.ApiDocument.unlessZero;
 import dev.bourse.admin.access.KeyLimits;
 import dev.bourse.admin.access.Principal;
 import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.ExchangeView;
 import dev.bourse.admin.call.Request;
 import dev.bourse.admin.identity.Key;
 import dev.bourse.admin.identity.Signatures;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
-import dev.bourse.admin.store.KeyLimitsJson;
-import dev.bourse.gateway.backoffice.users.KeyLimitsReader;
-import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.admin.store.UserDocuments;
 import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
@@ -40,7 +39,7 @@ final class KeyCalls {
     private final Signatures signatures;
     private final SecureRandom random;
     private final Clock clock;
-    private final ExchangeService exchange;
+    private final ExchangeView exchange;
 
     KeyCalls(
             Users users,
@@ -48,7 +47,7 @@ final class KeyCalls {
             Signatures signatures,
             SecureRandom random,
             Clock clock,
-            ExchangeService exchange) {
+            ExchangeView exchange) {
         this.users = users;
         this.changes = changes;
         this.signatures = signatures;
@@ -147,9 +146,7 @@ final class KeyCalls {
         if (!scopes.contains(Scope.TRADE) || !Set.of(Scope.READ, Scope.TRADE).containsAll(scopes)) {
             throw body.scopes().invalid("trade, with or without read, for a key with limits");
         }
-        exchange.requireCurrent();
-        KeyLimits limits =
-                KeyLimitsReader.read(new Body.NewKeyLimits(body.limits().fields()), exchange.model());
+        KeyLimits limits = exchange.keyLimits(body.limits());
         if (limits.isNone()) {
             throw body.limits().invalid("an object with at least one limit");
         }
@@ -182,7 +179,7 @@ final class KeyCalls {
                         .map(Scope::wireName)
                         .toList())
                 .addresses(key.networks().stream().map(Network::toString).toList())
-                .limits(KeyLimitsJson.document(key.limits()).orElse(null))
+                .limits(UserDocuments.document(key.limits()).orElse(null))
                 .expireTime(unlessZero(key.expiresMillis() * 1_000));
     }
 }

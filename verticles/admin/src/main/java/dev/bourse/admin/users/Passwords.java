@@ -11,7 +11,7 @@ import java.security.SecureRandom;
 import java.util.concurrent.Callable;
 
 /** Hashes passwords on worker threads. The number of passwords that wait is limited. Runs on the gateway's context. */
-final class Passwords {
+public final class Passwords {
     private final WorkerExecutor workers;
     private final SecureRandom random;
     private final Password.Cost cost;
@@ -35,7 +35,7 @@ final class Passwords {
     }
 
     /** As {@link #hashNew}, for a registration. Registrations can only use half of the queue. */
-    Future<String> hashForRegistration(String field, String password, String user) {
+    public Future<String> hashForRegistration(String field, String password, String user) {
         return hashNew(field, password, user, maxWaiting - maxWaiting / 2);
     }
 
@@ -58,7 +58,7 @@ final class Passwords {
         return run(() -> Password.matches(password, hash), known ? maxWaiting : maxWaiting - maxWaiting / 2);
     }
 
-    String unmatchable() {
+    public String unmatchable() {
         return Password.unmatchable(cost);
     }
 

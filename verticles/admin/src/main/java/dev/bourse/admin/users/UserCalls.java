@@ -5,6 +5,7 @@ import static dev.bourse.platform.api.ApiDocument.unlessFalse;
 import dev.bourse.admin.call.Calls;
 import dev.bourse.admin.call.Request;
 import dev.bourse.admin.identity.FirmMembership;
+import dev.bourse.admin.identity.Password;
 import dev.bourse.admin.identity.Sessions;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
@@ -89,16 +90,16 @@ final class UserCalls {
     }
 
     private Future<User> create(Field nameField, Field passwordField, BiFunction<String, String, User> ofNameAndHash) {
-        String name = IdentityCalls.newName(nameField, users);
-        String password = IdentityCalls.newPassword(passwordField);
-        requireRoom(users, maxUsers);
+        String name = users.newName(nameField);
+        String password = Password.read(passwordField);
+        requireRoom();
         return passwords
                 .hashNew("password", password, name)
                 .map(hash -> ofNameAndHash.apply(name, hash))
                 .compose(user -> changes.create(user).map(user));
     }
 
-    static void requireRoom(Users users, int maxUsers) {
+    void requireRoom() {
         if (users.all().size() - users.registered() >= maxUsers) {
             throw Problem.of(
                     ErrorCode.TOO_MANY_USERS, "The maximum number of users has been reached (gateway.max-users)");
@@ -171,7 +172,7 @@ final class UserCalls {
         var body = new Body.PasswordReset(request.body());
         User user = requestedUser(request);
         boolean generated = !body.newPassword().isPresent();
-        String password = generated ? RandomIds.next(random) : IdentityCalls.newPassword(body.newPassword());
+        String password = generated ? RandomIds.next(random) : Password.read(body.newPassword());
         boolean keepKeys = body.keepKeys().flag();
         return passwords
                 .hashNew("newPassword", password, user.name())

@@ -1,5 +1,6 @@
 package dev.bourse.admin.users;
 
+import dev.bourse.admin.call.AdminContext;
 import dev.bourse.admin.call.Calls;
 import dev.bourse.admin.call.Feature;
 import dev.bourse.admin.call.SecondFactorCheck;
@@ -9,15 +10,9 @@ import dev.bourse.admin.identity.Sessions;
 import dev.bourse.admin.identity.Signatures;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.store.AdminStores;
 import dev.bourse.admin.store.Folder;
 import dev.bourse.admin.store.SessionStore;
-import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.backoffice.store.GatewayStores;
-import dev.bourse.gateway.backoffice.users.DemoCalls;
-import dev.bourse.gateway.backoffice.users.Registrations;
-import dev.bourse.gateway.backoffice.users.SimulatedAccounts;
-import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.model.Account;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -29,8 +24,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class UsersFeature implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(UsersFeature.class);
     private static final long EXPIRY_INTERVAL_MILLIS = 1_000;
-    private static final long CLEANUP_INTERVAL_MILLIS = 60_000;
+
     private static final int PASSWORD_THREADS = 2;
 
     /** Passwords that are hashed or wait to be hashed. */
@@ -47,9 +40,9 @@ public final class UsersFeature implements Feature {
     /** Largest difference between the time of a signed request and the clock. */
     private static final Duration SIGNATURE_WINDOW = Duration.ofSeconds(10);
 
-    private final FeatureContext gateway;
+    private final AdminContext admin;
     private final IdentityOptions options;
-    private final GatewayStores stores;
+    private final AdminStores stores;
     private final SecureRandom random;
     private final Users users;
     private final UserChanges changes;
@@ -61,15 +54,14 @@ public final class UsersFeature implements Feature {
     private final SecondFactors factors;
     private final UserCalls userCalls;
     private final IdentityCalls identity;
-    private @Nullable DemoCalls demo;
 
-    public UsersFeature(FeatureContext gateway, IdentityOptions options, GatewayStores stores, SecureRandom random) {
-        this.gateway = gateway;
+    public UsersFeature(AdminContext admin, IdentityOptions options, AdminStores stores, SecureRandom random) {
+        this.admin = admin;
         this.options = options;
         this.stores = stores;
         this.random = random;
         Secret secret = stores.secret();
-        users = gateway.users();
+        users = admin.users();
         changes = new UserChanges(users, stores.users());
         sessionStore = stores.sessions((session, number) -> sessions().apply(session, number));
         sessions = new Sessions(secret, users, options.sessions(), sessionStore::add);
@@ -80,10 +72,10 @@ public final class UsersFeature implements Feature {
                 SIGNATURE_WINDOW,
                 options.maxNonces(),
                 stores.signatures(),
-                gateway.clock()::ageMillis);
-        Telemetry telemetry = gateway.telemetry();
+                admin.clock()::ageMillis);
+        Telemetry telemetry = admin.telemetry();
         passwords = new Passwords(
-                gateway.vertx().createSharedWorkerExecutor("gateway-passwords", PASSWORD_THREADS),
+                admin.vertx().createSharedWorkerExecutor("gateway-passwords", PASSWORD_THREADS),
                 random,
                 options.passwords().cost(),
                 MAX_PASSWORDS,
@@ -93,9 +85,9 @@ public final class UsersFeature implements Feature {
             random.nextBytes(bytes);
             return bytes;
         });
-        factors = new SecondFactors(users, changes, codes, gateway.clock());
-        identity = new IdentityCalls(gateway, changes, sessions, sessionStore, passwords, factors, random, options);
-        userCalls = new UserCalls(users, changes, sessions, passwords, random, gateway.clock(), options.maxUsers());
+        factors = new SecondFactors(users, changes, codes, admin.clock());
+        identity = new IdentityCalls(admin, changes, sessions, sessionStore, passwords, factors, random, options);
+        userCalls = new UserCalls(users, changes, sessions, passwords, random, admin.clock(), options.maxUsers());
         telemetry.gauge("gateway.sessions", "Active sessions", sessions::size);
         telemetry.gauge("gateway.sessions.reused", "refresh tokens that were used twice", sessions::reused);
         telemetry.gauge("gateway.nonces", "nonces of signed requests in memory", signatures::remembered);
@@ -106,16 +98,15 @@ public final class UsersFeature implements Feature {
 
     @Override
     public void addTo(Calls calls) {
-        Clock clock = gateway.clock();
+        Clock clock = admin.clock();
         identity.addTo(calls);
         new SecondFactorCalls(users, changes, codes, factors, identity, clock).addTo(calls);
         userCalls.addTo(calls);
-        demo = new DemoCalls(gateway, calls, changes, passwords, identity, random, options.maxUsers());
-        demo.addTo();
-        new KeyCalls(users, changes, signatures, random, clock, gateway.exchange()).addTo(calls);
-        new PreferenceCalls(gateway.vertx(), stores.preferences(), users, clock).addTo(calls);
-        gateway.vertx().setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified());
-        gateway.vertx().setPeriodic(EXPIRY_INTERVAL_MILLIS, timer -> factors.storeUnstored());
+
+        new KeyCalls(users, changes, signatures, random, clock, admin.exchange()).addTo(calls);
+        new PreferenceCalls(admin.vertx(), stores.preferences(), users, clock).addTo(calls);
+
+        admin.vertx().setPeriodic(EXPIRY_INTERVAL_MILLIS, timer -> factors.storeUnstored());
     }
 
     /**
@@ -124,11 +115,11 @@ public final class UsersFeature implements Feature {
      * @param closeUnauthenticated closes the connections whose session or key has ended
      */
     public Future<?> follow(Runnable closeUnauthenticated) {
-        gateway.vertx()
+        admin.vertx()
                 .setPeriodic(
                         EXPIRY_INTERVAL_MILLIS,
-                        timer -> sessions.expire(gateway.clock().retentionMillis()));
-        return stores.users().follow(new UserChangeListener(users, sessions, gateway.clock(), closeUnauthenticated));
+                        timer -> sessions.expire(admin.clock().retentionMillis()));
+        return stores.users().follow(new UserChangeListener(users, sessions, admin.clock(), closeUnauthenticated));
     }
 
     /**
@@ -136,23 +127,26 @@ public final class UsersFeature implements Feature {
      * users are loaded.
      */
     public Future<Void> ensureOperator(Folder folder) {
-        new OperatorRecovery(
-                        gateway.vertx(), folder, users, changes, passwords, stores.audit(), random, gateway.clock())
+        new OperatorRecovery(admin.vertx(), folder, users, changes, passwords, stores.audit(), random, admin.clock())
                 .watch();
-        // A password file without any user suggests a lost database. Keep the file until the exchange has accepted this
-        // database.
-        return gateway.vertx()
-                .executeBlocking(() -> folder.read(FirstPassword.FILE).isPresent())
-                .compose(earlier ->
-                        earlier && users.all().isEmpty() ? gateway.exchange().declared() : Future.succeededFuture())
+        // Keep the password file until the exchange has accepted this database.
+        return seemLost(folder)
+                .compose(lost -> lost ? admin.exchange().declared() : Future.succeededFuture())
                 .compose(checked -> FirstOperator.create(
-                        gateway.vertx(),
+                        admin.vertx(),
                         folder,
                         users,
                         changes,
                         random,
                         options.firstPassword(),
-                        gateway.clock().millis()));
+                        admin.clock().millis()));
+    }
+
+    /** A password file without any user suggests a lost database. */
+    public Future<Boolean> seemLost(Folder folder) {
+        return admin.vertx()
+                .executeBlocking(() -> folder.read(FirstPassword.FILE).isPresent())
+                .map(used -> used && users.all().isEmpty());
     }
 
     public SecondFactorCheck secondFactors() {
@@ -184,42 +178,19 @@ public final class UsersFeature implements Feature {
         return identity.begin(user);
     }
 
-    /** The accounts of simulated traders, once the calls are added. */
-    public SimulatedAccounts simulatedAccounts() {
-        return Objects.requireNonNull(demo);
-    }
-
     /** The sessions that ended after the one with the given number. */
     public SessionSource.LocalStatement ended(long after) {
         return new SessionSource.LocalStatement(
                 sessions.verifying().text(),
-                sessions.endedList(after, gateway.clock().millis()));
+                sessions.endedList(after, admin.clock().millis()));
     }
 
-    /** Deletes registered users that were not verified in time, so that others can register. */
-    private void deleteUnverified() {
-        if (users.registered() == 0 || !gateway.exchange().isCurrent()) {
-            return;
-        }
-        gateway.exchange().caughtUp().onSuccess(caughtUp -> {
-            Registrations review = Registrations.review(
-                    users,
-                    account -> gateway.exchange()
-                            .model()
-                            .account(account)
-                            .map(Account::kyc)
-                            .orElse(Kyc.PENDING),
-                    gateway.clock().millis()
-                            - options.registration().unverifiedLifetime().toMillis());
-            review.verified().forEach(user -> changes.change(user.name(), User::permanent));
-            review.expired().forEach(user -> changes.remove(user).onSuccess(removed -> closeAccount(user)));
-        });
+    public Passwords passwords() {
+        return passwords;
     }
 
-    /** This frees the exchange's capacity for another account. An account that is not empty is kept. */
-    private void closeAccount(User user) {
-        user.claim()
-                .ifPresent(claim ->
-                        gateway.exchange().submit(gateway.exchange().commands().close(claim.account())));
+    /** Throws a {@link Problem} if no further user can be created. */
+    public void requireRoom() {
+        userCalls.requireRoom();
     }
 }

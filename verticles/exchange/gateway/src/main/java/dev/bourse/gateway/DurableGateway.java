@@ -3,10 +3,8 @@ package dev.bourse.gateway;
 import dev.bourse.admin.GatewayVerticle;
 import dev.bourse.admin.Storage;
 import dev.bourse.admin.alerts.AnalysisChecks;
-import dev.bourse.admin.console.ReportedCommands;
 import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.admin.store.Folder;
-import dev.bourse.admin.store.database.GatewayDatabase;
 import dev.bourse.admin.users.RandomIds;
 import dev.bourse.gateway.backoffice.market.MarketCopy;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
@@ -15,6 +13,7 @@ import dev.bourse.gateway.backoffice.restore.RedisStore;
 import dev.bourse.gateway.backoffice.restore.UsersStore;
 import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
 import dev.bourse.gateway.backoffice.routing.RoutingOptions;
+import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.port.CheckedStore;
 import dev.bourse.platform.cluster.Node;
@@ -28,7 +27,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +36,6 @@ import java.util.Optional;
  * with the exchange, so the gateway checks them before it accepts calls. Runs on the context of its verticle.
  */
 final class DurableGateway {
-    private static final Duration REDIS_TIMEOUT = Duration.ofSeconds(5);
 
     private final GatewayOptions options;
     private final Vertx vertx;
@@ -68,8 +65,8 @@ final class DurableGateway {
                 storage.database(),
                 storage.secret(),
                 RandomIds.next(new SecureRandom()),
-                options.identity().maxNonces(),
-                options.storage().auditRetention(),
+                options.admin().identity().maxNonces(),
+                options.admin().storage().auditRetention(),
                 clock);
         database.measure(telemetry);
         gateway = new Gateway(verticle.context(), options, database, access, clock, telemetry);
@@ -128,10 +125,13 @@ final class DurableGateway {
         ExchangeService exchange = gateway.exchange();
         return gateway.users()
                 .follow(closeUnauthenticated)
+                .compose(loaded -> database.identity().load())
                 .compose(loaded -> database.resume(vertx, folder))
                 .compose(resumed -> {
                     database.start(vertx);
-                    exchange.begin(options.market(), () -> gateway.storeChecks().watch(checked));
+                    exchange.begin(
+                            options.admin().market(),
+                            () -> gateway.storeChecks().watch(checked));
                     // An exchange in this process answers at once, so the first call need not be refused.
                     return options.exchange() == GatewayOptions.ExchangeKind.IN_PROCESS
                             ? exchange.declared()
@@ -147,9 +147,9 @@ final class DurableGateway {
 
     /** Connects to Redis, starts copying the instruments to it, and moves its command log to the audit log. */
     private RedisLink connect(RedisAddress address) {
-        RedisLink link = RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture());
+        RedisLink link = gateway.admin().connect(address);
         new MarketCopy(gateway.exchange(), link).start(vertx);
-        new ReportedCommands(link, database.audit()).start(vertx);
+
         return link;
     }
 

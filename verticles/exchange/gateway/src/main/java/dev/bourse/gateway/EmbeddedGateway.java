@@ -153,7 +153,7 @@ public final class EmbeddedGateway {
         return gateway.users()
                 .follow(server::closeUnauthenticated)
                 .compose(loaded -> {
-                    gateway.exchange().begin(gateway.options().market());
+                    gateway.exchange().begin(gateway.options().admin().market());
                     return gateway.exchange().declared();
                 })
                 .compose(declared -> server.start());
@@ -176,7 +176,7 @@ public final class EmbeddedGateway {
 
     /** The address for other groups in this process. */
     public GatewayEndpoint endpoint() {
-        return GatewayEndpoint.of(gateway.options(), port());
+        return GatewayEndpoint.of(gateway.options().admin(), port());
     }
 
     /** The sessions that ended after the one with the given number. */

@@ -81,7 +81,7 @@ public final class EntryGateway {
             switch (options.exchange()) {
                 case SEQUENCER -> {
                     exchange.requireTimelines(gateway.exchange().model().timelines());
-                    exchange.begin(options.market());
+                    exchange.begin(options.admin().market());
                 }
                 case IN_PROCESS -> exchange.assumeDeclared();
             }

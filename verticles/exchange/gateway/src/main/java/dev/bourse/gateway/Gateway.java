@@ -1,12 +1,15 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.AdminServices;
 import dev.bourse.admin.ClientAdmission;
+import dev.bourse.admin.call.AdminContext;
 import dev.bourse.admin.call.Audit;
 import dev.bourse.admin.identity.Users;
 import dev.bourse.admin.users.UsersFeature;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.backoffice.store.GatewayStores;
+import dev.bourse.gateway.backoffice.users.GatewayExchangeView;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
@@ -20,7 +23,6 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +44,7 @@ final class Gateway {
     private final ExchangeService exchange;
     private final OutputQueue queue;
     private final FeatureContext context;
-    private final UsersFeature users;
-    private final ClientAdmission admission;
+    private final AdminServices admin;
     private final StoreChecks storeChecks;
 
     private @Nullable Future<EntryGateway> orderEntry;
@@ -63,14 +64,27 @@ final class Gateway {
         exchange = new ExchangeService(
                 vertxContext, vertx, access.commands(), options.model().limits(), telemetry);
         queue = new OutputQueue(MAX_WAITING_OUTPUTS, vertxContext, exchange);
-        Users known = new Users(options.market().real(), ConcurrentHashMap::new);
+        Users known = new Users(options.admin().market().real(), ConcurrentHashMap::new);
         AccountAccess accounts = new AccountAccess(known, exchange);
-        Audit audit = new Audit(stores.audit(), known, exchange, clock);
+        admin = new AdminServices(
+                new AdminContext(
+                        vertxContext, new GatewayExchangeView(exchange), known, clock, access.clock(), telemetry),
+                options.admin(),
+                stores);
+        Audit audit = admin.admission().audit();
         context = new FeatureContext(
-                vertxContext, exchange, known, accounts, audit, clock, access.clock(), telemetry, options.market());
-        users = new UsersFeature(context, options.identity(), stores, new SecureRandom());
-        admission = ClientAdmission.of(vertx, options, known, users.signatures(), audit, clock, telemetry);
-        storeChecks = new StoreChecks(context, stores.audit(), options.storage().accepted());
+                vertxContext,
+                exchange,
+                known,
+                accounts,
+                audit,
+                clock,
+                access.clock(),
+                telemetry,
+                options.admin().market());
+
+        storeChecks = new StoreChecks(
+                context, stores.audit(), options.admin().storage().accepted());
     }
 
     /** Starts order entry with the first call. Completes on any thread. */
@@ -106,11 +120,15 @@ final class Gateway {
     }
 
     UsersFeature users() {
-        return users;
+        return admin.users();
+    }
+
+    AdminServices admin() {
+        return admin;
     }
 
     ClientAdmission admission() {
-        return admission;
+        return admin.admission();
     }
 
     StoreChecks storeChecks() {
@@ -128,7 +146,7 @@ final class Gateway {
                         ? options.model().snapshots()
                         : SnapshotOptions.none(),
                 context.accounts(),
-                admission,
+                admission(),
                 api,
                 access.clock());
     }

@@ -28,7 +28,6 @@ import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,9 +45,6 @@ import org.slf4j.LoggerFactory;
 
 /** The gateway as a group: a server on its own Vert.x, connected to an exchange. */
 public final class GatewayGroup implements Group {
-    /** The prefix of the line that names the file with the first operator's password. */
-    public static final String SIGN_IN =
-            "To open the console, choose the Operate layout and log in as operator with the password in ";
 
     /** The prefix of the line that says whether the market is real or simulated. */
     public static final String MARKET = "The market is ";
@@ -168,7 +164,11 @@ public final class GatewayGroup implements Group {
 
     private Future<GatewayOptions> options(Settings settings) {
         GatewayOptions options = GatewayOptions.from(settings, exchangeKind);
-        if (options.market().file().isPresent() && options.definition().isEmpty()) {
+        if (!options.admin().market().trading()) {
+            return Future.failedFuture(new StartFailure(
+                    "trading.enabled is false, but the gateway needs an exchange. Start the admin group instead"));
+        }
+        if (options.admin().market().file().isPresent() && options.definition().isEmpty()) {
             // The file was changed after it had been checked.
             return Future.failedFuture(new StartFailure(String.join("\nbourse: ", settings.faults())));
         }
@@ -187,7 +187,12 @@ public final class GatewayGroup implements Group {
         closeLink = links::close;
         DatabaseOptions database = DatabaseOptions.from(settings, Gateway.NAME);
         Vertx vertx = startEventLoop(Gateway.NAME);
-        return Storage.open(vertx, options.storage(), database, options.market(), clock)
+        return Storage.open(
+                        vertx,
+                        options.admin().storage(),
+                        database,
+                        options.admin().market(),
+                        clock)
                 .onSuccess(opened -> storage = opened)
                 .compose(opened -> GatewayVerticle.deploy(vertx, verticle -> {
                     Duration timeout = options.model().limits().timeout();
@@ -245,12 +250,12 @@ public final class GatewayGroup implements Group {
     /** The address for programs on this machine, once the gateway is deployed. */
     public Optional<GatewayEndpoint> endpoint() {
         return api().map(api ->
-                GatewayEndpoint.of(gateway().options(), api.ports().http()));
+                GatewayEndpoint.of(gateway().options().admin(), api.ports().http()));
     }
 
     /** The accounts of simulated traders, once the gateway is deployed. Use them on the context of the parts. */
     public SimulatedAccounts simulatedAccounts() {
-        return gateway().users().simulatedAccounts();
+        return deployed().api().orElseThrow().server().simulatedAccounts();
     }
 
     /** The sessions that ended after the one with the given number, for services in this process. */
@@ -295,7 +300,7 @@ public final class GatewayGroup implements Group {
                 : services().call(gateway().storeChecks()::stop);
         Future<Void> closed = prepared;
         for (Vertx vertx : List.copyOf(eventLoops).reversed()) {
-            closed = closed.transform(told -> close(vertx));
+            closed = closed.transform(told -> GatewayVerticle.close(vertx));
         }
         // The link uses the media driver of the node in this process, so it has to end first.
         return closed.transform(ended -> closeLink.get()).onComplete(ended -> {
@@ -304,14 +309,6 @@ public final class GatewayGroup implements Group {
                 opened.close();
             }
         });
-    }
-
-    /** Vert.x closes its pool of connections before its verticles, which need the pool for their last changes. */
-    private static Future<Void> close(Vertx vertx) {
-        // A plain promise, because a future of this Vert.x could not call its listeners after the close.
-        return Future.future(closed -> Future.join(
-                        vertx.deploymentIDs().stream().map(vertx::undeploy).toList())
-                .onComplete(undeployed -> vertx.close().onComplete(closed)));
     }
 
     private Deployed deployed() {
@@ -327,22 +324,21 @@ public final class GatewayGroup implements Group {
     }
 
     private void announce(GatewayOptions options, Optional<MarketUpdate.Result> updated) {
-        String scheme = options.tls().isPresent() ? "https://" : "http://";
-        String address = scheme + options.address().withPort(port()) + "/";
+        String scheme = options.admin().tls().isPresent() ? "https://" : "http://";
+        String address = scheme + options.admin().address().withPort(port()) + "/";
         LOG.info("listening for orders at {}", address);
         if (binaryPort() != 0) {
-            LOG.info("listening for binary orders at {}", options.address().withPort(binaryPort()));
+            LOG.info(
+                    "listening for binary orders at {}",
+                    options.admin().address().withPort(binaryPort()));
         }
-        Path password = options.storage().folder().resolve(FirstPassword.FILE);
-        signIn = Optional.of(password.toAbsolutePath()).filter(Files::exists).map(file -> SIGN_IN + file);
+        signIn = FirstPassword.hint(options.admin().storage().folder());
         List<String> lines = new ArrayList<>();
-        if (options.market().real()) {
+        if (options.admin().market().real()) {
             lines.add(MARKET + "real, and nothing is simulated"
                     + updated.map(result -> ". " + result.summary()).orElse(""));
-        } else if (options.market().simulated()) {
-            lines.add(MARKET + "simulated, with play money. For a real one, use --market FILE");
         } else {
-            lines.add("This is a signal service, without trading. To add a simulated exchange, use --trading.enabled");
+            lines.add(MARKET + "simulated, with play money. For a real one, use --market FILE");
         }
         updated.ifPresent(result -> lines.addAll(result.notes()));
         lines.forEach(line -> LOG.info("{}", line));

@@ -93,7 +93,7 @@ final class SequencerLinks {
 
     private SequencerLink open(String purpose, ModelSnapshots snapshots) {
         // The folder is locked, so no other process connects with the same name.
-        Path folder = options.storage().folder().toAbsolutePath().normalize();
+        Path folder = options.admin().storage().folder().toAbsolutePath().normalize();
         String name = purpose + "-" + Integer.toHexString(folder.toString().hashCode());
         SequencerLink link = new SequencerLink(
                 () -> connect(timeout ->

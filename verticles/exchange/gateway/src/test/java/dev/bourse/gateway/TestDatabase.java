@@ -1,6 +1,6 @@
 package dev.bourse.gateway;
 
-import dev.bourse.admin.store.database.GatewayDatabase;
+import dev.bourse.admin.store.database.AdminDatabase;
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.process.FreePorts;
@@ -108,7 +108,7 @@ public final class TestDatabase {
         }));
         Vertx vertx = Vertx.vertx();
         Database.of(vertx, new DatabaseOptions(server.url("gateway"), 1))
-                .migrate(GatewayDatabase.SCHEMA)
+                .migrate(AdminDatabase.SCHEMA)
                 .await(60, TimeUnit.SECONDS);
         vertx.close().await(60, TimeUnit.SECONDS);
         return server;

@@ -1,7 +1,7 @@
 package dev.bourse.dialect;
 
+import dev.bourse.admin.AdminOptions;
 import dev.bourse.gateway.GatewayGroup;
-import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
@@ -75,7 +75,7 @@ public final class DialectGroup implements Group {
     private static Dialect.Api api(Dialect dialect, Settings settings) {
         Dialect.Api api = dialect.api(settings);
         if (api.enabled()) {
-            GatewayOptions.requireTls(
+            AdminOptions.requireTls(
                     settings, dialect.name() + ".host", api.address().host());
         }
         return api;

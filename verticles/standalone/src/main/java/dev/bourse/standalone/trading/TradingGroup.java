@@ -1,5 +1,6 @@
 package dev.bourse.standalone.trading;
 
+import dev.bourse.admin.AdminGroup;
 import dev.bourse.admin.GatewayEndpoint;
 import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
@@ -47,7 +48,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the exchange and its services in one process. It starts a node and then the other groups one after the other,
- * and stops them in reverse order. All groups share the memory of the node's media driver.
+ * and stops them in reverse order. All groups share the memory of the node's media driver. A signal service has no
+ * node, and runs only admin and history here.
  */
 public final class TradingGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(TradingGroup.class);
@@ -58,14 +60,14 @@ public final class TradingGroup implements Group {
 
     private static final List<String> STEPS =
             List.of("Starting the exchange", "Starting the gateway", "Starting market data, reports and history");
-    private static final List<String> SERVICE_STEPS =
-            List.of("Opening the journal", "Starting login and alerts", "Starting history");
+    private static final List<String> SERVICE_STEPS = List.of("Starting login and alerts", "Starting history");
 
     private final ExchangeGroup exchange;
+    private final AdminGroup admin = new AdminGroup();
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
     private final MarketDataGroup marketData = MarketDataGroup.quiet(settings -> outputs(), gateway::ended);
-    private final Optional<LocalGateway> local = Optional.of(
-            new LocalGateway(gateway::ended, () -> gateway.endpoint().flatMap(GatewayEndpoint::origin)));
+    private final Optional<LocalGateway> local =
+            Optional.of(new LocalGateway(this::endedSessions, this::gatewayOrigin));
     private final HistoryGroup history = new HistoryGroup(settings -> outputs(), local, this::analysedSimulation);
     private final ReportingGroup reporting = new ReportingGroup(settings -> outputs(), local);
     private final Group services = new SimulatedServicesGroup(gateway::endpoint);
@@ -161,14 +163,16 @@ public final class TradingGroup implements Group {
         });
         remote = ownNode ? Optional.empty() : Optional.of(ExchangeAddress.from(settings));
         List<Group> chosen = stages(market(settings));
-        for (Group stage : ownNode ? chosen : chosen.subList(1, chosen.size())) {
+        for (Group stage : chosen.stream()
+                .filter(each -> ownNode || !each.equals(exchange))
+                .toList()) {
             if (simulators.contains(stage) && chosen.indexOf(stage) > chosen.indexOf(gateway)) {
                 // No simulator calls the gateway before the exchange has confirmed that its money is play money.
                 done = done.compose(before -> gateway.declared());
             }
             done = done.compose(before -> {
                 deployed.add(stage);
-                step = 2 + Integer.signum(chosen.indexOf(stage) - chosen.indexOf(gateway));
+                step = trading ? 2 + Integer.signum(chosen.indexOf(stage) - chosen.indexOf(gateway)) : deployed.size();
                 exchange.node().ifPresent(own -> own.keepOutputsFrom(this::firstNeededOutput));
                 if (!stage.equals(exchange)) {
                     nodeStart.countDown();
@@ -176,7 +180,7 @@ public final class TradingGroup implements Group {
                 return start(stage, node, settings);
             });
         }
-        return done.compose(before -> gateway.declared())
+        return done.compose(before -> trading ? gateway.declared() : Future.<Void>succeededFuture())
                 .onComplete(started)
                 .compose(all -> participants.entered())
                 .andThen(entered -> step = 0);
@@ -196,11 +200,11 @@ public final class TradingGroup implements Group {
 
     private void planStartup(MarketOptions market) {
         trading = market.trading();
-        steps = STEPS.size() + (market.simulated() ? ParticipantsGroup.STEPS : 0);
+        steps = (trading ? STEPS : SERVICE_STEPS).size() + (market.simulated() ? ParticipantsGroup.STEPS : 0);
     }
 
     private long firstNeededOutput() {
-        return trading ? Math.min(reporting.firstNeededOutput(), history.firstNeededOutput()) : Long.MAX_VALUE;
+        return Math.min(reporting.firstNeededOutput(), history.firstNeededOutput());
     }
 
     /** By default, an exchange in other processes is real. */
@@ -208,10 +212,9 @@ public final class TradingGroup implements Group {
         return ownNode ? RunDefaults.market(settings) : MarketOptions.from(settings);
     }
 
-    /** A signal service runs an idle exchange, because the gateway and backups identify their stores by its journal. */
     private List<Group> stages(MarketOptions market) {
         if (!market.trading()) {
-            return List.of(exchange, gateway, history);
+            return List.of(admin, history);
         }
         return market.simulated() ? stages : withoutSimulators();
     }
@@ -239,6 +242,13 @@ public final class TradingGroup implements Group {
 
     @Override
     public Optional<String> announcement() {
+        if (!trading) {
+            return Optional.of(
+                    "This is a signal service, without trading. To add a simulated exchange, use --trading.enabled"
+                            + admin.announcement()
+                                    .map(hint -> System.lineSeparator() + hint)
+                                    .orElse(""));
+        }
         // Only the page's address is announced. The ports for programs are in the log.
         String all = Stream.of(gateway.market(), gateway.signIn(), services.announcement(), participants.announcement())
                 .flatMap(Optional::stream)
@@ -299,11 +309,21 @@ public final class TradingGroup implements Group {
         return page;
     }
 
+    private Future<? extends SessionSource.Statement> endedSessions(long after) {
+        return trading ? gateway.ended(after) : admin.local().sessions().after(after);
+    }
+
+    private Optional<Origin> gatewayOrigin() {
+        return trading
+                ? gateway.endpoint().flatMap(GatewayEndpoint::origin)
+                : admin.local().origin().get();
+    }
+
     private final class LocalUpstreams implements Upstreams {
         @Override
         public Optional<Origin> origin(Upstream upstream) {
             return switch (upstream) {
-                case GATEWAY -> gateway.endpoint().flatMap(GatewayEndpoint::origin);
+                case GATEWAY -> gatewayOrigin();
                 case MARKETDATA -> marketData.origin();
                 case REPORTING -> reporting.origin();
                 case HISTORY -> history.origin();
@@ -317,7 +337,7 @@ public final class TradingGroup implements Group {
 
         @Override
         public Optional<SessionSource> sessions() {
-            return Optional.of(gateway::ended);
+            return local.map(LocalGateway::sessions);
         }
 
         @Override

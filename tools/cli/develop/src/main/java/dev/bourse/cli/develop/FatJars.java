@@ -10,6 +10,7 @@ record FatJars(Workspace tree) {
             "state",
             "classification",
             "web",
+            "admin",
             "exchange",
             "gateway",
             "fix",

@@ -8,7 +8,7 @@ import dev.bourse.admin.identity.KycDocument;
 import dev.bourse.admin.identity.SecondFactor;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.UserCredentials;
-import dev.bourse.admin.store.KeyLimitsJson;
+import dev.bourse.admin.store.UserDocuments;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Scope;
 import dev.bourse.platform.http.limit.Network;
@@ -105,7 +105,7 @@ final class UserJson {
                         new JsonArray(
                                 key.networks().stream().map(Network::toString).toList()))
                 .put("expires", key.expiresMillis());
-        return KeyLimitsJson.addTo(json, key.limits());
+        return UserDocuments.addTo(json, key.limits());
     }
 
     private static Key key(JsonObject json) {
@@ -118,7 +118,7 @@ final class UserJson {
                         .collect(Collectors.toSet()),
                 texts(json, "networks").stream().map(Network::parse).toList(),
                 json.getLong("expires"),
-                KeyLimitsJson.of(json));
+                UserDocuments.of(json));
     }
 
     private static JsonObject secondFactor(SecondFactor factor) {

@@ -3,6 +3,7 @@ package dev.bourse.exchange.risk;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.market.arithmetic.FairShare;
 
 /**
  * Divides a table among its users, so that none of them can crowd out the others. A <em>holder</em> is a firm with all
@@ -14,7 +15,7 @@ import dev.bourse.exchange.protocol.RejectReason;
  */
 public final class Shares {
     /** A holder with fewer entries may use the reserve. */
-    public static final int FEW = 16;
+    public static final int FEW = FairShare.FEW;
 
     /** An account may have an eighth of the free space. Alone, it can fill a tenth of the table. */
     public static final int OF_ACCOUNT = 8;
@@ -24,9 +25,6 @@ public final class Shares {
     public static final int OF_RATE = 1;
     /** A limit that an operator has set replaces the share, but does not open the reserve. */
     public static final int GRANTED = 0;
-
-    private static final int RESERVE_SHIFT = 3;
-    private static final int FEW_SHIFT = 6;
 
     private Shares() {}
 
@@ -38,8 +36,7 @@ public final class Shares {
      * @param divisor one of the constants, such as {@link #OF_ACCOUNT}
      */
     public static boolean admits(long held, long used, long capacity, int divisor) {
-        return held * divisor < capacity - (capacity >> RESERVE_SHIFT) - used
-                || (used < capacity && held < Math.clamp(capacity >> FEW_SHIFT, 2, FEW));
+        return FairShare.admits(held, used, capacity, divisor);
     }
 
     /** Returns CAPACITY if the table is full, SHARE_USED if it has no room for this holder, otherwise NULL_VAL. */

@@ -1,6 +1,6 @@
 package dev.bourse.fix.session;
 
-import dev.bourse.gateway.GatewayOptions;
+import dev.bourse.admin.AdminOptions;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
@@ -27,7 +27,7 @@ public record FixOptions(
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     public static FixOptions from(Settings settings) {
         HostPort address = settings.listener("fix.host", "fix.port", 9878);
-        GatewayOptions.requireTls(settings, "fix.host", address.host());
+        AdminOptions.requireTls(settings, "fix.host", address.host());
         String compId = settings.text("fix.comp-id", "BOURSE");
         if (!compId.matches("[A-Za-z0-9._-]{1,32}")) {
             settings.fault("fix.comp-id", "'" + compId + "' is not 1 to 32 letters, digits, '.', '_' and '-'");

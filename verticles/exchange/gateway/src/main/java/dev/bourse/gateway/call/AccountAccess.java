@@ -15,6 +15,7 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.order.OrderKeys;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -78,13 +79,7 @@ public final class AccountAccess {
     /** The limits of the caller's API key for an order. Fails if the key may not trade the instrument. */
     public static OrderKey keyLimits(Principal principal, ListedInstrument instrument) {
 
-        return principal
-                .limits()
-                .forOrder(
-                        principal.credential(),
-                        instrument.symbol(),
-                        instrument::isNamed,
-                        instrument.quote().symbol());
+        return OrderKeys.of(principal.limits(), principal.credential(), instrument);
     }
 
     /** Whether the caller may see an account. */

@@ -1,6 +1,5 @@
 package dev.bourse.gateway.json;
 
-import dev.bourse.admin.identity.FirmMembership;
 import dev.bourse.exchange.state.Allocation;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
@@ -34,17 +33,6 @@ public final class FirmDocuments {
         return json.verification(Fields.wireName(account.kyc()))
                 .killed(account.isKilled())
                 .closed(account.isClosed());
-    }
-
-    /** The firm and the role of a member. */
-    public static Api.FirmMember membership(FirmMembership member) {
-        Api.FirmMember json = new Api.FirmMember().firm(member.firm()).role(member.role());
-        return member.accounts().isEmpty()
-                ? json
-                : json.accounts(member.accounts().stream()
-                        .sorted()
-                        .map(Integer::longValue)
-                        .toList());
     }
 
     static List<Api.Unallocated> unallocated(Account account, ReadModel model) {

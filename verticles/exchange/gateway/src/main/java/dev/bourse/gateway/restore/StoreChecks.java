@@ -181,7 +181,7 @@ public final class StoreChecks {
         }
 
         private Future<Optional<Mismatch>> mismatch(State found) {
-            Optional<Mismatch> ofPosition = Mismatch.ofPosition(
+            Optional<Mismatch> ofPosition = JournalMismatches.ofPosition(
                     store, found, exchange.model().timelines(), exchange.model().applied());
             boolean unchanged = found.id() == declaredId && found.progress() >= declared && settled <= declared;
             if (ofPosition.isPresent() || unchanged) {
@@ -203,10 +203,11 @@ public final class StoreChecks {
 
         private Optional<Mismatch> explain(State found, RejectReason reason, long expected) {
             if (reason == RejectReason.OTHER_STORE) {
-                return Optional.of(Mismatch.ofOtherStore(store, found, expected))
+                return Optional.of(JournalMismatches.ofOtherStore(store, found, expected))
                         .filter(other -> found.id() != expected);
             }
-            return Optional.of(Mismatch.ofOldStore(store, found, expected)).filter(old -> found.progress() < expected);
+            return Optional.of(JournalMismatches.ofOldStore(store, found, expected))
+                    .filter(old -> found.progress() < expected);
         }
 
         /** The position is stored last, so that the next start repeats any step that a failure has interrupted. */

@@ -7,6 +7,7 @@ import dev.bourse.admin.call.CallsInProgress;
 import dev.bourse.admin.call.Request;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
+import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.gateway.entry.QueryModel;
@@ -43,7 +44,7 @@ class SlowExchangeTest {
     private static final int MAX_COMMANDS = 64;
 
     private final Users users = new Users(false);
-    private final CallsInProgress calls = new CallsInProgress(users, MAX_COMMANDS);
+    private final CallsInProgress calls = new CallsInProgress(users, MAX_COMMANDS, ExchangeClient.MAX_TOGETHER);
 
     @Test
     void aUserGetsAnEighthOfThePlacesAndAnotherOneAtTheSameAddressGetsItsOwn() {

@@ -1,7 +1,4 @@
-/**
- * Operator console endpoints for system status, configuration and failure drills. They collect reports from all
- * processes and return JSON for the web UI.
- */
+/** What an exchange adds to the operator's console: pending work, restricted accounts and FIX sessions. */
 @NullMarked
 package dev.bourse.gateway.backoffice.console;
 

@@ -7,9 +7,9 @@ import dev.bourse.admin.call.Request;
 import dev.bourse.admin.identity.FirmMembership;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
+import dev.bourse.admin.store.UserDocuments;
 import dev.bourse.admin.users.UsersFeature;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
@@ -125,6 +125,6 @@ final class MemberCalls {
     private static Api.FirmMember document(User user) {
         return new Api.FirmMember()
                 .user(user.name())
-                .with(FirmDocuments.membership(user.membership().orElseThrow()));
+                .with(UserDocuments.membership(user.membership().orElseThrow()));
     }
 }

@@ -26,6 +26,7 @@ import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.OrderKeys;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.latency.SmoothedLatency;
@@ -134,12 +135,7 @@ final class OwnVenue implements VenueConnector {
                 .set(OrderField.EXPIRE_TIME, ticket.slice().deadline())
                 .build();
         ParentInstruction.Owner owner = parent.owner();
-        OrderKey key = owner.limits()
-                .forOrder(
-                        owner.credential(),
-                        instrument.symbol(),
-                        instrument::isNamed,
-                        instrument.quote().symbol());
+        OrderKey key = OrderKeys.of(owner.limits(), owner.credential(), instrument);
         return exchange.apply(key.limit(instrument.withDivisor(commands.place(owner.account(), order))))
                 .map(answer -> find(ticket)
                         .map(found -> result(ticket, found))

@@ -3,7 +3,7 @@ package dev.bourse.gateway.backoffice.routing;
 import static dev.bourse.gateway.backoffice.routing.VenueJson.constant;
 import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
-import dev.bourse.admin.store.KeyLimitsJson;
+import dev.bourse.admin.store.UserDocuments;
 import dev.bourse.gateway.backoffice.routing.algorithm.Algorithm;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentOrder;
@@ -56,7 +56,7 @@ final class ParentJson {
                 .put("next", progress.next())
                 .put("schedule", writeSchedule(progress.schedule()));
         progress.working().ifPresent(slice -> json.put("slice", writeSlice(slice)));
-        return KeyLimitsJson.addTo(json, instruction.owner().limits()).encode();
+        return UserDocuments.addTo(json, instruction.owner().limits()).encode();
     }
 
     static ParentOrder read(ParentStore.Stored stored) {
@@ -127,7 +127,7 @@ final class ParentJson {
                         json.getString("credential"),
                         visible.clientOrderId().orElse(""),
                         json.getLong("sequence"),
-                        KeyLimitsJson.of(json)),
+                        UserDocuments.of(json)),
                 visible.symbol(),
                 visible.side().equals("buy"),
                 constant(visible.algorithm(), Algorithm.class),

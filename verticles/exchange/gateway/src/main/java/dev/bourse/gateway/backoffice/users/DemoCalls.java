@@ -3,13 +3,13 @@ package dev.bourse.gateway.backoffice.users;
 import dev.bourse.admin.access.Principal;
 import dev.bourse.admin.call.Calls;
 import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.Password;
 import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
-import dev.bourse.admin.users.IdentityCalls;
 import dev.bourse.admin.users.InternalUsers;
 import dev.bourse.admin.users.Passwords;
-import dev.bourse.admin.users.UserCalls;
 import dev.bourse.admin.users.UserChanges;
+import dev.bourse.admin.users.UsersFeature;
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.gateway.call.ExchangeService;
@@ -62,28 +62,19 @@ final class DemoCalls implements SimulatedAccounts {
     private final FeatureContext gateway;
     private final UserChanges changes;
     private final Passwords passwords;
-    private final IdentityCalls identity;
-    private final SecureRandom random;
+    private final UsersFeature users;
+    private final SecureRandom random = new SecureRandom();
     private final Clock clock;
-    private final int maxUsers;
+
     private final TokenBuckets<Address> rateLimit = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
     private Future<Void> supplied = Future.succeededFuture();
 
-    DemoCalls(
-            FeatureContext gateway,
-            Calls calls,
-            UserChanges changes,
-            Passwords passwords,
-            IdentityCalls identity,
-            SecureRandom random,
-            int maxUsers) {
+    DemoCalls(FeatureContext gateway, Calls calls, UsersFeature users) {
         this.gateway = gateway;
         this.calls = calls;
-        this.changes = changes;
-        this.passwords = passwords;
-        this.identity = identity;
-        this.random = random;
-        this.maxUsers = maxUsers;
+        this.users = users;
+        changes = users.changes();
+        passwords = users.passwords();
         clock = gateway.clock();
     }
 
@@ -170,7 +161,7 @@ final class DemoCalls implements SimulatedAccounts {
                     "Demo accounts are only available to clients on the same machine as the server");
         }
         rateLimit.admit(address.counted(), clock.monotonicNanos());
-        UserCalls.requireRoom(gateway.users(), maxUsers);
+        users.requireRoom();
         if (currencies().isEmpty()) {
             throw Problem.of(ErrorCode.UNKNOWN_ASSET, "The market has no currency yet");
         }
@@ -182,7 +173,7 @@ final class DemoCalls implements SimulatedAccounts {
                         .compose(verified -> pay(account, address))
                         .compose(paid -> giveCredit(account)))
                 .compose(paid -> call(Call.ADD_DESTINATION, address, trader, Map.of(), BANK_ACCOUNT))
-                .map(added -> Reply.created(identity.begin(name)));
+                .map(added -> Reply.created(users.beginSession(name)));
     }
 
     private static Problem notSimulated() {
@@ -197,14 +188,14 @@ final class DemoCalls implements SimulatedAccounts {
         }
         String user = request.principal().user();
         requireUnnamed(gateway.users().user(user).orElseThrow());
-        String name = IdentityCalls.newName(body.user(), gateway.users());
-        String password = IdentityCalls.newPassword(body.password());
+        String name = gateway.users().newName(body.user());
+        String password = Password.read(body.password());
         return passwords
                 .hashForRegistration("password", password, name)
                 .compose(hash -> changes.change(user, newest -> {
                     requireUnnamed(newest);
                     // Another user may have taken the name in the meantime.
-                    return newest.withSignIn(IdentityCalls.newName(body.user(), gateway.users()), hash);
+                    return newest.withSignIn(gateway.users().newName(body.user()), hash);
                 }))
                 .map(named -> Reply.ok(new Api.User()
                         .user(user)

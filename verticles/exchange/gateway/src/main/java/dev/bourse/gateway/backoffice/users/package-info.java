@@ -1,6 +1,6 @@
 /**
- * User management endpoints for registration, login, API keys and preferences. They validate requests and update the
- * stored users.
+ * What an exchange adds to users: demo accounts, trading limits on API keys, and the expiry of registrations that fail
+ * KYC.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.users;

@@ -10,7 +10,6 @@ import dev.bourse.admin.audit.AuditEntry;
 import dev.bourse.admin.audit.AuditQuery;
 import dev.bourse.admin.store.AuditLog;
 import dev.bourse.admin.store.Folder;
-import dev.bourse.admin.store.database.GatewayDatabase;
 import dev.bourse.admin.store.database.Tables;
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
@@ -105,7 +104,7 @@ class AuditLogIT {
         add(now - 3_660 * DAY, "old");
         add(now - 3_650 * DAY, "newer");
 
-        on(database::deleteOldEntries);
+        on(() -> database.deleteExpired().mapEmpty());
 
         assertThat(read()).containsExactly("newer", "~gateway");
         assertThat(check().fault()).isEmpty();
@@ -128,7 +127,7 @@ class AuditLogIT {
         };
         database = new GatewayDatabase(connections, SECRET, "other", 100, Duration.ofDays(3_653), jumped);
 
-        on(database::deleteOldEntries);
+        on(() -> database.deleteExpired().mapEmpty());
 
         assertThat(read()).containsExactly("ann");
     }

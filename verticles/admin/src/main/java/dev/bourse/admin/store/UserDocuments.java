@@ -4,14 +4,15 @@ import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 import static dev.bourse.platform.api.ApiDocument.unlessZero;
 
 import dev.bourse.admin.access.KeyLimits;
+import dev.bourse.admin.identity.FirmMembership;
 import dev.bourse.platform.api.Api;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.Optional;
 
-/** The limits of an API key as the field {@code limits} of a document, in the API and in the database. */
-public final class KeyLimitsJson {
-    private KeyLimitsJson() {}
+/** JSON for a user's key limits and firm membership, shared by the API, the audit log and the database. */
+public final class UserDocuments {
+    private UserDocuments() {}
 
     /** The document of the limits, empty if there are none. */
     public static Optional<Api.KeyLimits> document(KeyLimits limits) {
@@ -39,5 +40,16 @@ public final class KeyLimitsJson {
                 json.maxOrderValue().orElse(BigDecimal.ZERO),
                 json.maxDayValue().orElse(BigDecimal.ZERO),
                 json.collarBps().orElse(0L).intValue());
+    }
+
+    /** The firm and the role of a member. */
+    public static Api.FirmMember membership(FirmMembership member) {
+        Api.FirmMember json = new Api.FirmMember().firm(member.firm()).role(member.role());
+        return member.accounts().isEmpty()
+                ? json
+                : json.accounts(member.accounts().stream()
+                        .sorted()
+                        .map(Integer::longValue)
+                        .toList());
     }
 }

@@ -3,6 +3,7 @@ package dev.bourse.admin.store.database;
 import dev.bourse.admin.audit.AuditEntry;
 import dev.bourse.admin.identity.SeenSignatures;
 import dev.bourse.admin.identity.SessionState;
+import dev.bourse.admin.store.AdminStores;
 import dev.bourse.admin.store.AlertStore;
 import dev.bourse.admin.store.AuditLog;
 import dev.bourse.admin.store.Folder;
@@ -10,21 +11,7 @@ import dev.bourse.admin.store.PreferenceStore;
 import dev.bourse.admin.store.SessionStore;
 import dev.bourse.admin.store.UserStore;
 import dev.bourse.database.Database;
-import dev.bourse.gateway.backoffice.store.DeliveryStore;
-import dev.bourse.gateway.backoffice.store.DestinationStore;
-import dev.bourse.gateway.backoffice.store.DocumentStore;
-import dev.bourse.gateway.backoffice.store.GatewayStores;
-import dev.bourse.gateway.backoffice.store.MarketStore;
-import dev.bourse.gateway.backoffice.store.ParentStore;
-import dev.bourse.gateway.backoffice.store.ProposalStore;
-import dev.bourse.gateway.backoffice.store.database.DatabaseDeliveryStore;
-import dev.bourse.gateway.backoffice.store.database.DatabaseDestinationStore;
-import dev.bourse.gateway.backoffice.store.database.DatabaseDocumentStore;
-import dev.bourse.gateway.backoffice.store.database.DatabaseMarketStore;
-import dev.bourse.gateway.backoffice.store.database.DatabaseParentStore;
-import dev.bourse.gateway.backoffice.store.database.DatabaseProposalStore;
 import dev.bourse.platform.access.Secret;
-import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.telemetry.Health;
@@ -43,25 +30,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the gateways have in common: users and their documents, sessions, accepted signatures, and the audit log. A
- * change of one gateway is known to the others within half a second. Runs on the gateway's context.
+ * What the gateways have in common: users, alerts, sessions, accepted signatures, and the audit log. A change of one
+ * gateway is known to the others within half a second. Runs on the gateway's context.
  */
-public final class GatewayDatabase implements GatewayStores {
+public class AdminDatabase implements AdminStores {
     /** The schema with the gateway's tables. */
     public static final String SCHEMA = "gateway";
 
-    private static final Logger LOG = LoggerFactory.getLogger(GatewayDatabase.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AdminDatabase.class);
     private static final long FOLLOW_MILLIS = 500;
     private static final long CLEAN_MILLIS = 60_000;
     private static final long STOP_MILLIS = 2_000;
-    private static final Retry UNTIL_AVAILABLE =
-            new Retry(Duration.ofMillis(50), Duration.ofSeconds(2), Integer.MAX_VALUE);
+
     /** The first gateway stores its fingerprint, and the others read the stored one. */
     private static final String FINGERPRINT = """
         INSERT INTO gateway.secret AS first (fingerprint) VALUES ($1)
@@ -83,26 +68,23 @@ public final class GatewayDatabase implements GatewayStores {
         ON CONFLICT (only_row) DO UPDATE SET simulated = first.simulated RETURNING simulated\
         """;
 
-    private static final List<String> EXPIRED =
-            List.of(DatabaseDeliveryStore.DELETE_OLD, "DELETE FROM gateway.sessions WHERE expires_millis < $1");
+    private static final String OLD_SESSIONS = "DELETE FROM gateway.sessions WHERE expires_millis < $1";
     private static final String OLD_SIGNATURES = "DELETE FROM gateway.signatures WHERE expires_millis < $1";
     private static final String OLD_ENTRIES =
             "SELECT number, hash FROM gateway.audit WHERE time < $1 ORDER BY number DESC LIMIT 1";
     private static final String DELETE_ENTRIES = "DELETE FROM gateway.audit WHERE number <= $1";
 
     private final String url;
-    private final String address;
+    protected final String address;
     private final Secret secret;
-    private final Tables tables;
-    private final Clock clock;
-    private final Duration auditRetention;
+    protected final Tables tables;
+    protected final Clock clock;
+    protected final Duration auditRetention;
     private final DatabaseUserStore users;
     private final DatabaseSessionStore sessions;
     private final SharedSignatures signatures;
     private final DatabaseAuditLog audit;
-    private final DatabaseDocumentStore documents;
-    private final DatabaseProposalStore proposals;
-    private final DestinationStore destinations;
+    private final DatabaseIdentity identity;
     private final ChangeFeed feed;
     private final List<Long> timers = new ArrayList<>();
     private ObjLongConsumer<SessionState> sessionListener = (session, number) -> {};
@@ -112,7 +94,7 @@ public final class GatewayDatabase implements GatewayStores {
      * @param maxSignatures maximum number of signatures in memory
      * @param auditRetention how long entries of the audit log are kept
      */
-    public GatewayDatabase(
+    public AdminDatabase(
             Database database, Secret secret, String run, int maxSignatures, Duration auditRetention, Clock clock) {
         this.secret = secret;
         this.clock = clock;
@@ -121,13 +103,14 @@ public final class GatewayDatabase implements GatewayStores {
         address = database.options().address();
         tables = new Tables(database.pool());
         feed = new ChangeFeed(tables, new Changes());
-        users = new DatabaseUserStore(tables, feed::catchUp, () -> untilAvailable(database.vertx(), feed::catchUp));
-        destinations = new DatabaseDestinationStore(tables, secret);
+        users = new DatabaseUserStore(
+                tables, feed::catchUp, () -> Tables.untilAvailable(database.vertx(), feed::catchUp));
+
         sessions = new DatabaseSessionStore(tables, run);
         signatures = new SharedSignatures(tables, maxSignatures);
-        proposals = new DatabaseProposalStore(tables, secret, clock);
+
         audit = new DatabaseAuditLog(tables, secret);
-        documents = new DatabaseDocumentStore(database.vertx(), tables, secret);
+        identity = new DatabaseIdentity(database.vertx(), tables, address, audit, clock);
     }
 
     /** What the database keeps of the gateways' secret, to recognise it. */
@@ -141,7 +124,7 @@ public final class GatewayDatabase implements GatewayStores {
         Tables tables = new Tables(database.pool());
         return database.migrate(SCHEMA)
                 .compose(ready ->
-                        untilAvailable(database.vertx(), () -> tables.probe(FINGERPRINT, Tuple.of(fingerprint))))
+                        Tables.untilAvailable(database.vertx(), () -> tables.probe(FINGERPRINT, Tuple.of(fingerprint))))
                 .map(rows ->
                         Optional.of(rows.iterator().next().getString(0)).filter(stored -> !stored.equals(fingerprint)));
     }
@@ -157,15 +140,11 @@ public final class GatewayDatabase implements GatewayStores {
     /** Stores the kind of market at the first start. Fails if the database belongs to the other kind. */
     public static Future<Void> declare(Database database, MarketOptions market) {
         Tables tables = new Tables(database.pool());
-        return untilAvailable(database.vertx(), () -> tables.probe(KIND, Tuple.of(!market.real())))
+        return Tables.untilAvailable(database.vertx(), () -> tables.probe(KIND, Tuple.of(!market.real())))
                 .compose(rows -> rows.iterator().next().getBoolean(0) != market.real()
                         ? Future.succeededFuture()
                         : Future.failedFuture(new StartFailure(market.otherKind(
                                 "the database " + database.options().address()))));
-    }
-
-    private static <T> Future<T> untilAvailable(Vertx vertx, Supplier<Future<T>> call) {
-        return UNTIL_AVAILABLE.call(vertx, Tables::isUnavailable, call);
     }
 
     @Override
@@ -195,26 +174,6 @@ public final class GatewayDatabase implements GatewayStores {
     }
 
     @Override
-    public DocumentStore documents() {
-        return documents;
-    }
-
-    @Override
-    public ProposalStore proposals() {
-        return proposals;
-    }
-
-    @Override
-    public DestinationStore destinations() {
-        return destinations;
-    }
-
-    @Override
-    public DeliveryStore deliveries() {
-        return new DatabaseDeliveryStore(tables, clock);
-    }
-
-    @Override
     public PreferenceStore preferences() {
         return new DatabasePreferenceStore(tables);
     }
@@ -224,13 +183,13 @@ public final class GatewayDatabase implements GatewayStores {
         return new DatabaseAlertStore(tables);
     }
 
-    public MarketStore market() {
-        return new DatabaseMarketStore(tables, address);
+    @Override
+    public long restoreTime() {
+        return identity.restoreTime();
     }
 
-    @Override
-    public ParentStore parents() {
-        return new DatabaseParentStore(tables);
+    public DatabaseIdentity identity() {
+        return identity;
     }
 
     /** Starts following the other gateways and storing pending changes. */
@@ -239,7 +198,7 @@ public final class GatewayDatabase implements GatewayStores {
                 .reconnectPolicy(attempts -> FOLLOW_MILLIS);
         notified.channel("gateway_changes").handler(change -> follow());
         // If it cannot connect, the timer finds the changes.
-        notified.connect().onFailure(GatewayDatabase::report);
+        notified.connect().onFailure(AdminDatabase::report);
         timers.add(vertx.setPeriodic(FOLLOW_MILLIS, timer -> follow()));
         timers.add(vertx.setPeriodic(CLEAN_MILLIS, timer -> clean()));
     }
@@ -319,22 +278,21 @@ public final class GatewayDatabase implements GatewayStores {
 
     private void clean() {
         signatures.expire(clock.millis());
-        if (!tables.isAvailable()) {
-            return;
+        if (tables.isAvailable()) {
+            deleteExpired().onFailure(AdminDatabase::report);
         }
-        tables.execute(OLD_SIGNATURES, Tuple.of(clock.millis())).onFailure(GatewayDatabase::report);
-        EXPIRED.forEach(
-                sql -> tables.execute(sql, Tuple.of(clock.retentionMillis())).onFailure(GatewayDatabase::report));
-        tables.execute(
-                        DatabaseParentStore.DELETE_OLD,
-                        Tuple.of((clock.retentionMillis() - auditRetention.toMillis()) * 1_000))
-                .onFailure(GatewayDatabase::report);
-        proposals.clean().onFailure(GatewayDatabase::report);
-        deleteOldEntries().onFailure(GatewayDatabase::report);
+    }
+
+    /** Deletes the rows that are past their retention. Runs once a minute. */
+    public Future<?> deleteExpired() {
+        return Future.join(
+                tables.execute(OLD_SIGNATURES, Tuple.of(clock.millis())),
+                tables.execute(OLD_SESSIONS, Tuple.of(clock.retentionMillis())),
+                deleteOldEntries());
     }
 
     /** Deletes entries of the audit log that are too old. The deletion is logged, and the hash chain continues. */
-    Future<Void> deleteOldEntries() {
+    private Future<Void> deleteOldEntries() {
         long before = clock.retentionMillis() - auditRetention.toMillis();
         return tables.execute(OLD_ENTRIES, Tuple.of(AuditRows.time(before))).compose(rows -> {
             if (rows.size() == 0) {
