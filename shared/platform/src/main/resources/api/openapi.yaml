@@ -15,6 +15,7 @@ info:
     header, and a real market requires you to enrol before using them. Endpoints that let an operator change state declare x-worst-case. If
     "harm" is "loss", a real market requires four-eyes approval, except in the cases listed in "alone". Live data is available over
     WebSocket: /v1/marketdata/stream for market data, /v1/analysis/stream for states, signals and news, and /v1/stream for your account.
+    A private service requires a login or an API key for everything but login and invitations, even where no login is needed otherwise.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -340,6 +341,30 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/users/{user}/permissions:
+    put:
+      operationId: setPermissions
+      tags: [Users]
+      summary: Set a user's permissions
+      description: >-
+        Takes effect with the next request. Operators have all permissions.
+      x-roles: [operator]
+      x-scope: credentials
+      x-worst-case: {harm: none, can: let a user export market history}
+      parameters:
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: User name}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Permissions'}
+      responses:
+        '200':
+          description: The updated user
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/users/{user}/role:
     put:
       operationId: changeRole
@@ -416,6 +441,52 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Nothing'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/invitations:
+    post:
+      operationId: inviteUser
+      tags: [Users]
+      summary: Invite a user
+      description: >-
+        Creates a user with the trader role and no password. The invitation works once, within seven days. To replace it, invite the
+        same name again. To revoke it, disable the user.
+      x-roles: [operator]
+      x-scope: credentials
+      x-worst-case: {harm: none, can: create a user without an account}
+      x-second-factor: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewInvitation'}
+      responses:
+        '201':
+          description: The invitation, which you send to the user
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Invitation'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/invitations/accept:
+    post:
+      operationId: acceptInvitation
+      tags: [Users]
+      summary: Accept an invitation
+      description: >-
+        Sets the password and logs the user in.
+      x-roles: [public]
+      x-scope: credentials
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AcceptedInvitation'}
+      responses:
+        '201':
+          description: The tokens of the new session
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Tokens'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/unattachedAccounts:
     get:
@@ -741,6 +812,44 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EndedSessions'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/caller:
+    get:
+      operationId: caller
+      tags: [Sessions]
+      summary: Identify the caller
+      description: >-
+        To authenticate a signed request that another server has received, send its four signature headers, and add the header
+        Bourse-Signed-Request with its method, target and hexadecimal SHA-256 body hash, separated by spaces.
+      x-roles: [trader, operator, auditor]
+      responses:
+        '200':
+          description: The user and the credential
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Caller'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/callers/check:
+    post:
+      operationId: checkCallers
+      tags: [Sessions]
+      summary: Find revoked sessions and API keys
+      description: >-
+        Servers use it to close the streams of revoked users. A private service rejects it if it comes through a proxy.
+      x-roles: [public]
+      x-scope: read
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Callers'}
+      responses:
+        '200':
+          description: The credentials that are no longer valid
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RevokedCredentials'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/preferences:
     get:
@@ -4746,6 +4855,9 @@ components:
         firm: {type: integer, format: int64, description: Firm number. Only for its members}
         demo: {type: boolean, description: 'True for a demo trader, otherwise omitted'}
         signInName: {type: string, description: The name that a demo trader has chosen for logging in}
+        export: {type: boolean, description: 'True if the user may export the history with SQL, otherwise omitted'}
+        invited: {type: boolean, description: 'True until the user has accepted the invitation, then omitted'}
+        selfRegistered: {type: boolean, description: 'True if the user has registered and is not verified, otherwise omitted'}
       examples: [{user: ann, role: trader}]
     Users:
       type: object
@@ -4778,6 +4890,60 @@ components:
       properties:
         role: {type: string, enum: [trader, operator, auditor]}
       examples: [{role: auditor}]
+    Permissions:
+      type: object
+      additionalProperties: false
+      required: [export]
+      properties:
+        export: {type: boolean, description: Whether the user may export the history with SQL}
+      examples: [{export: true}]
+    NewInvitation:
+      type: object
+      additionalProperties: false
+      required: [user]
+      properties:
+        user: {type: string, minLength: 1, maxLength: 32, description: '3 to 32 of a-z, 0-9, ".", "_" and "-". The first one is a letter or digit'}
+      examples: [{user: ann}]
+    Invitation:
+      type: object
+      required: [user, token, link, expireTime]
+      properties:
+        user: {type: string}
+        token: {type: string, description: A secret that lets its holder choose the user's password}
+        link: {type: string, description: 'Opens the invitation in the web UI, relative to its address'}
+        expireTime: {$ref: '#/components/schemas/Timestamp'}
+      examples: [{user: ann, token: TOKEN, link: '/#invitation=TOKEN&user=ann', expireTime: 1799539200000000}]
+    AcceptedInvitation:
+      type: object
+      additionalProperties: false
+      required: [user, token, password]
+      properties:
+        user: {type: string, minLength: 1, maxLength: 32}
+        token: {type: string, minLength: 1, maxLength: 100}
+        password: {type: string, maxLength: 1000, description: 'A new password has 12 to 128 characters, and is not a common one'}
+      examples: [{user: ann, token: TOKEN, password: correct horse battery}]
+    Caller:
+      type: object
+      additionalProperties: false
+      required: [user, role, credential]
+      properties:
+        user: {type: string, maxLength: 64}
+        role: {type: string, maxLength: 16}
+        credential: {type: string, maxLength: 80, description: '"session:" or "key:", followed by its ID'}
+      examples: [{user: ann, role: trader, credential: 'key:ID'}]
+    Callers:
+      type: object
+      additionalProperties: false
+      required: [callers]
+      properties:
+        callers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Caller'}}
+      examples: [{callers: [{user: ann, role: trader, credential: 'key:ID'}]}]
+    RevokedCredentials:
+      type: object
+      required: [revoked]
+      properties:
+        revoked: {type: array, items: {type: string}}
+      examples: [{revoked: ['key:ID']}]
     UserChange:
       type: object
       additionalProperties: false
@@ -4891,6 +5057,7 @@ components:
         parameters: {type: object, description: Its parameters or its body}
         status: {type: integer, format: int64, minimum: 200, maximum: 599, description: Its HTTP status. Omitted if it has not run yet}
         code: {type: string, minLength: 1, maxLength: 64, description: The code of its error}
+        export: {type: boolean, description: Whether the read requires the export permission}
       examples: [{call: tradeHistory, parameters: {symbol: ACME}, status: 200}]
     RecordedRead:
       type: object

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The process of {@code ./bourse run}, at free ports. It never outlives the tests.
@@ -48,7 +49,10 @@ record StandaloneProcess(Process process, String page, List<String> printed) {
     private static List<String> run(int exchangePort, String... settings) {
         List<String> arguments =
                 new ArrayList<>(List.of("run", "--exchange.port=" + exchangePort, "--exchange.sync-level=0"));
-        SERVERS.forEach(server -> arguments.add("--" + server + ".port=0"));
+        SERVERS.stream()
+                .map(server -> "--" + server + ".port=")
+                .filter(option -> Stream.of(settings).noneMatch(setting -> setting.startsWith(option)))
+                .forEach(option -> arguments.add(option + 0));
         arguments.addAll(List.of(settings));
         return arguments;
     }

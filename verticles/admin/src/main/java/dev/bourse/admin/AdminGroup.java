@@ -19,6 +19,8 @@ import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AccessGuard;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -28,11 +30,11 @@ import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.request.Call;
+import dev.bourse.platform.telemetry.Logging;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -119,6 +121,7 @@ public final class AdminGroup implements Group {
                                 node.telemetry().health()))
                 .compose(checked -> database.resume(vertx, folder))
                 .onSuccess(resumed -> database.start(vertx))
+                .onSuccess(resumed -> warnOfRegisteredUsers(options, context.users()))
                 .compose(resumed -> services.users().ensureOperator(folder))
                 .compose(ensured -> Contract.read(vertx, GatewayApi.GROUP))
                 .compose(contract -> serve(services, context, contract, node, redis))
@@ -139,18 +142,40 @@ public final class AdminGroup implements Group {
         Calls calls = services.calls(contract, new CallsInProgress(context.users(), MAX_REQUESTS, 1), features);
         for (Call call : Call.values()) {
             if (!calls.has(call)) {
-                calls.put(
-                        call,
-                        request -> Future.failedFuture(Problem.of(
-                                call == Call.DEMO ? ErrorCode.DEMO_CLOSED : ErrorCode.NOT_ALLOWED,
-                                call.operation() + " requires trading.enabled, which is false")));
+                calls.put(call, request -> Future.failedFuture(withoutTrading(call.operation())));
             }
         }
         features.forEach(Feature::start);
         UsersFeature users = services.users();
         Authentication authentication =
                 new Authentication(users.sessions(), users.signatures(), serviceKey -> Optional.empty());
-        return services.listen(Router.router(context.vertx()), calls, authentication, RoutingContext::next);
+        return services.listen(
+                Router.router(context.vertx()),
+                calls,
+                authentication,
+                socket -> socket.fail(
+                        AccessPolicy.modeOf(socket) == AccessPolicy.Mode.PRIVATE
+                                        && !AccessGuard.hasCredentials(socket.request())
+                                ? AccessPolicy.loginRequired()
+                                : withoutTrading(GatewayApi.SOCKETS)));
+    }
+
+    private static Problem withoutTrading(String endpoint) {
+        ErrorCode code = endpoint.equals(Call.DEMO.operation()) ? ErrorCode.DEMO_CLOSED : ErrorCode.NOT_ALLOWED;
+        return Problem.of(code, endpoint + " requires trading.enabled, which is false");
+    }
+
+    /** Release 0.4.0 let strangers register, and only the operator can tell them from customers. */
+    private static void warnOfRegisteredUsers(AdminOptions options, Users users) {
+        long count = users.all().stream()
+                .filter(user -> user.registered() && user.enabled())
+                .count();
+        if (options.access().isPrivate() && count > 0) {
+            LOG.warn(
+                    Logging.FOR_THE_TERMINAL,
+                    "{} self-registered users can log in to this private service. Review them in the console",
+                    count);
+        }
     }
 
     /** How other groups in this process reach this one. */

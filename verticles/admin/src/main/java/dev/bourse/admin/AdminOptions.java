@@ -5,6 +5,7 @@ import dev.bourse.admin.users.IdentityOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AccessPolicy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public record AdminOptions(
         MarketOptions market,
+        AccessPolicy access,
         HostPort address,
         Optional<Tls> tls,
         StorageOptions storage,
@@ -34,6 +36,7 @@ public record AdminOptions(
         HostPort address = settings.listener("gateway.host", "gateway.port", 8090);
         return new AdminOptions(
                 MarketOptions.from(settings),
+                AccessPolicy.from(settings),
                 address,
                 requireTls(settings, "gateway.host", address.host()),
                 StorageOptions.from(settings),
@@ -46,7 +49,7 @@ public record AdminOptions(
     public AdminOptions withFolder(Path folder) {
         StorageOptions moved = new StorageOptions(
                 folder, storage.secretFile(), storage.auditRetention(), storage.auditReads(), storage.accepted());
-        return new AdminOptions(market, address, tls, moved, identity, network, webhooks);
+        return new AdminOptions(market, access, address, tls, moved, identity, network, webhooks);
     }
 
     /**

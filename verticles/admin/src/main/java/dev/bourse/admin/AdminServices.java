@@ -109,7 +109,8 @@ public final class AdminServices {
                         audit,
                         users.secondFactors(),
                         context.telemetry().hop("gateway"),
-                        quota)
+                        quota,
+                        options.access().isPrivate())
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
                 .putIndependent(
                         Call.TIME,
@@ -122,6 +123,7 @@ public final class AdminServices {
     /** Adds the REST API to a router, and starts listening. Returns the port. */
     public Future<Integer> listen(
             Router router, Calls calls, Authentication authentication, Handler<RoutingContext> sockets) {
+        router.route().handler(options.access());
         new GatewayApi(
                         calls,
                         authentication,

@@ -57,7 +57,7 @@ public final class HistoryGroup extends ServiceGroup {
             Function<Settings, FollowedOutputs.Source> sources,
             Optional<LocalGateway> gateway,
             Supplier<Optional<Simulation>> simulation) {
-        super(HistoryServer.GROUP, gateway.map(LocalGateway::sessions));
+        super(HistoryServer.GROUP, gateway);
         this.gateway = gateway;
         this.sources = sources;
         this.simulation = simulation;

@@ -2,14 +2,16 @@ package dev.bourse.web;
 
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.DedicatedVertx;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.log.Overflow;
-import dev.bourse.web.chat.ChatService;
+import dev.bourse.platform.telemetry.Health;
 import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.MarketObserver;
+import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.storage.StorageVerticle;
 import dev.bourse.web.stream.RetainedSignals;
@@ -55,15 +57,15 @@ public final class WebGroup implements Group {
 
     @Override
     public void check(Settings settings) {
-        WebOptions.from(settings, timeouts);
+        WebOptions.from(settings, timeouts, localUpstreams.has(Upstream.GATEWAY));
         NewsService.Options.from(settings);
-        ChatService.Options.from(settings);
+
         DatabaseOptions.ifSet(settings, name());
     }
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        WebOptions options = WebOptions.from(settings, timeouts);
+        WebOptions options = WebOptions.from(settings, timeouts, localUpstreams.has(Upstream.GATEWAY));
         Vertx vertx = DedicatedVertx.startWithoutFiles("web", 4);
         local = vertx;
         ConflatingBuffer updates = new ConflatingBuffer();
@@ -76,17 +78,35 @@ public final class WebGroup implements Group {
                 node.logs().signals(),
                 node.name());
         NewsService news = new NewsService(node, NewsService.Options.from(settings));
-        WebServer server = new WebServer(
-                node, options, localUpstreams, updates, news, ChatService.Options.from(settings), observer);
+        WebServer server = new WebServer(node, options, localUpstreams, updates, news, observer);
         node.telemetry().health().ready("web", observer::readiness);
+        if (options.access().isExchange()) {
+            node.telemetry().health().live("access", () -> requireNoAdmin(node));
+        }
         return store(node, settings)
                 .compose(loaded -> vertx.deployVerticle(server))
                 .compose(deployed -> node.vertx().deployVerticle(observer))
                 .onSuccess(deployed -> {
                     port = server.port();
                     address = "http://" + options.address().withPort(port) + "/";
-                    LOG.info("serving the web UI at {}", address);
+                    LOG.info(
+                            "serving the web UI at {}, with {} access",
+                            address,
+                            options.access().mode());
                 });
+    }
+
+    /** A forgotten setting must not publish a signal service as if it were an exchange. */
+    private static Health.Status requireNoAdmin(Node node) {
+        boolean hasAdmin = node
+                .member()
+                .filter(member -> member.getLifecycleService().isRunning())
+                .stream()
+                .flatMap(member -> member.getCluster().getMembers().stream())
+                .anyMatch(member -> "admin".equals(member.getAttribute(ClusterNames.GROUPS)));
+        return hasAdmin
+                ? Health.Status.down("trading.enabled must be false, because this cluster runs the admin group")
+                : Health.Status.up("an exchange");
     }
 
     /** Retains as much as the logs do, within an eighth of the heap. */

@@ -1,13 +1,16 @@
 package dev.bourse.web;
 
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.access.VerifyingKey;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.SessionSource;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.proxy.Upstream;
 import java.time.Duration;
@@ -29,6 +32,7 @@ import java.util.Optional;
  * @param calendar {@code calendar}: the hours in which ticks are expected
  * @param timeouts how long the server waits for browsers and for other groups
  * @param market determines whether the web UI offers trading and demo accounts
+ * @param gatewayKey {@code sessions.gateway-key}: the only key that may sign access tokens, empty to trust the gateway
  */
 public record WebOptions(
         HostPort address,
@@ -40,7 +44,9 @@ public record WebOptions(
         Duration chartInterval,
         TradingCalendar calendar,
         Timeouts timeouts,
-        MarketOptions market) {
+        MarketOptions market,
+        AccessPolicy access,
+        Optional<VerifyingKey> gatewayKey) {
     /** Messages a second of one browser. */
     private static final int MAX_MESSAGES = 50;
 
@@ -68,11 +74,12 @@ public record WebOptions(
     }
 
     /** Reads the options. Invalid values are reported as faults of the settings. */
-    static WebOptions from(Settings settings, Timeouts timeouts) {
+    static WebOptions from(Settings settings, Timeouts timeouts, boolean hasLocalGateway) {
+        Map<Upstream, Origin> upstreams = upstreams(settings);
         return new WebOptions(
                 settings.listener("web.host", "web.port", 8080),
                 HttpOptions.from(settings),
-                upstreams(settings),
+                upstreams,
                 settings.integer("web.max-connections", ConnectionGuard.Limits.CONNECTIONS, 1, 1_000_000),
                 new Bridge.Limits(
                         settings.integer("web.max-sockets", 5_000, 1, 100_000),
@@ -82,7 +89,22 @@ public record WebOptions(
                 settings.duration("web.chart-interval", "1s", "100ms", "1m"),
                 CalendarOptions.from(settings).calendar(),
                 timeouts,
-                MarketOptions.from(settings));
+                MarketOptions.from(settings),
+                access(settings, hasLocalGateway || upstreams.containsKey(Upstream.GATEWAY)),
+                SessionSource.Options.keyOf(settings));
+    }
+
+    /** A pipeline without a gateway is a signal service, whatever {@code trading.enabled} says. */
+    private static AccessPolicy access(Settings settings, boolean hasGateway) {
+        AccessPolicy access = AccessPolicy.from(
+                settings, hasGateway && MarketOptions.from(settings).trading());
+        if (access.isPrivate() && !hasGateway) {
+            settings.fault(
+                    Upstream.GATEWAY.setting(),
+                    "is missing, so nobody could log in to this private service. Set it to the address of the admin"
+                            + " group, or publish all quotes and signals with http.access=public");
+        }
+        return access;
     }
 
     private static Map<Upstream, Origin> upstreams(Settings settings) {

@@ -4,14 +4,19 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.AccessGuard;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.http.PoolPermits;
+import dev.bourse.platform.http.SessionFollower;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.request.Fields;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.platform.time.OnDemandTimer;
@@ -62,6 +67,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +104,7 @@ public final class WebServer extends VerticleBase {
     private final SortedRowsCache sortedRowsCache;
     private final Charts charts;
     private final NewsService news;
-    private final ChatService.Options chatOptions;
+
     private final BrowserClients clients;
     private final AnalysisStream stream;
     private final ConnectionGuard guard;
@@ -117,7 +123,6 @@ public final class WebServer extends VerticleBase {
             Upstreams localUpstreams,
             ConflatingBuffer updates,
             NewsService news,
-            ChatService.Options chatOptions,
             MarketObserver observer) {
         this.node = node;
         this.options = options;
@@ -125,7 +130,7 @@ public final class WebServer extends VerticleBase {
         this.marketClock = upstreams.sandbox().map(SandboxRun::clock).orElse(node.clock());
         this.updates = updates;
         this.news = news;
-        this.chatOptions = chatOptions;
+
         this.observer = observer;
         this.sortedRowsCache =
                 new SortedRowsCache(market, options.sortInterval().toMillis());
@@ -194,12 +199,15 @@ public final class WebServer extends VerticleBase {
                 .verifyBy((instrument, period, limit, reply) ->
                         ofCharts.bars(instrument, period, limit).onSuccess(reply::accept));
         news.onItem(item -> stream.sendNews(item.symbols(), item.toJson().json()));
-        ChatService chat = new ChatService(node, context, chatOptions, sessions());
+        Supplier<Future<SessionReader>> sessions = SessionFollower.onDemand(
+                vertx, sessions(), new SessionReader(options.gatewayKey(), node.clock()::ageMillis), node.clock());
+        AccessGuard access = new AccessGuard(vertx, () -> upstreams.origin(Upstream.GATEWAY), sessions, node.clock());
+        ChatService chat = new ChatService(node, context, sessions);
         return Future.all(news.start(context), chat.start(), followCompanies(turns))
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
-                .compose(files -> rest.router(vertx, stream, chat, checks(), MAX_QUERIES, node.clock())
-                        .compose(api -> listen(router(files, api, bridge))));
+                .compose(files -> rest.router(vertx, stream, chat, checks(), access, MAX_QUERIES, node.clock())
+                        .compose(api -> listen(router(files, api, bridge, access))));
     }
 
     private Future<Void> followCompanies(OnDemandTimer turns) {
@@ -255,7 +263,7 @@ public final class WebServer extends VerticleBase {
     private SessionSource sessions() {
         return upstreams
                 .sessions()
-                .orElseGet(() -> new SessionSource.Options(upstreams.origin(Upstream.GATEWAY), chatOptions.gatewayKey())
+                .orElseGet(() -> new SessionSource.Options(upstreams.origin(Upstream.GATEWAY), options.gatewayKey())
                         .source(vertx));
     }
 
@@ -273,13 +281,20 @@ public final class WebServer extends VerticleBase {
                         signals::unknownDropped);
     }
 
-    private Router router(StaticFileHandler site, Router api, Bridge bridge) {
+    private Router router(StaticFileHandler site, Router api, Bridge bridge, AccessGuard access) {
         Router router = Router.router(vertx);
         router.route().handler(new SecurityHandler());
 
+        router.route().handler(context -> {
+            // Only this group may tell others that a forwarded request is local.
+            context.request().headers().remove(AccessPolicy.HEADER);
+            options.access().handle(context);
+        });
         router.get("/config.json").handler(this::sendConfiguration);
-        router.get("/eventbus/websocket").handler(bridge::upgrade);
+
         router.post("/eventbus/*").handler(BodyHandler.create(false).setBodyLimit(MAX_MESSAGE_BYTES));
+        router.route("/eventbus/*").handler(access);
+        router.get("/eventbus/websocket").handler(bridge::upgrade);
         SockJSHandlerOptions sockJs = new SockJSHandlerOptions()
                 .addDisabledTransport(Transport.EVENT_SOURCE.toString())
                 .addDisabledTransport(Transport.HTML_FILE.toString())
@@ -312,7 +327,14 @@ public final class WebServer extends VerticleBase {
                 .put("signIn", upstreams.has(Upstream.GATEWAY))
                 .put("trading", options.market().trading() && upstreams.has(Upstream.GATEWAY))
                 .put("orderBooks", upstreams.has(Upstream.MARKETDATA))
-                .put("demo", play && ConnectionGuard.of(context).client().isLoopback());
+                .put(
+                        "demo",
+                        play
+                                && !options.access().isPrivate()
+                                && ConnectionGuard.of(context).client().isLoopback());
+        if (AccessPolicy.modeOf(context) != AccessPolicy.Mode.LOCAL) {
+            configuration.put("access", Fields.wireName(AccessPolicy.modeOf(context)));
+        }
         if (play) {
             configuration.put("simulated", true);
         }

@@ -109,6 +109,10 @@ public final class ConnectionGuard {
             return client;
         }
 
+        boolean isOpen() {
+            return channel.channel().isOpen();
+        }
+
         /** Attributes the connection to the user who has just used it. A later anonymous request does not undo that. */
         public void usedBy(Party party) {
             if (party instanceof Party.Named && connections.contains(this)) {

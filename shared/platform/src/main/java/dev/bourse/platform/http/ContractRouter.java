@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -71,13 +72,25 @@ public final class ContractRouter {
                 .toList();
         Map<String, Set<String>> methods = new TreeMap<>();
         for (Contract.Operation operation : operations) {
-            String path = PARAMETER.matcher(operation.path()).replaceAll(":$1");
+            String path = routePath(operation);
             methods.computeIfAbsent(path, fresh -> new TreeSet<>()).add(operation.method());
             router.route(HttpMethod.valueOf(operation.method()), path)
                     .handler(context -> answer(context, operation.id(), service));
         }
         methods.forEach((path, allowed) ->
                 router.route(path).handler(context -> rejectMethod(context, String.join(", ", allowed))));
+    }
+
+    /** Adds a handler for each operation, which gets the operation's ID. Add the operations themselves afterwards. */
+    public static void before(Router router, Contract contract, BiConsumer<String, RoutingContext> handler) {
+        for (Contract.Operation operation : contract.operations()) {
+            router.route(HttpMethod.valueOf(operation.method()), routePath(operation))
+                    .handler(context -> handler.accept(operation.id(), context));
+        }
+    }
+
+    private static String routePath(Contract.Operation operation) {
+        return PARAMETER.matcher(operation.path()).replaceAll(":$1");
     }
 
     private static void answer(RoutingContext context, String operation, Service service) {

@@ -86,6 +86,9 @@ public final class ReadAdmission {
             contract.check(operation, request.parameters(), request.body());
             Api.ReportedRead read = new Api.ReportedRead().call(operation).parameters(parameters(request));
 
+            if (operation.equals("queryHistory") && AccessPolicy.restrictsExport(context)) {
+                read.export(true);
+            }
             FairPool.Place place =
                     caller.verified() ? unfinished.takeVerified(address, user) : unfinished.take(address, user);
             Supplier<Future<Reply>> answer = () ->

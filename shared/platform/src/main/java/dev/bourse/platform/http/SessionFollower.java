@@ -3,7 +3,9 @@ package dev.bourse.platform.http;
 import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,19 @@ public final class SessionFollower {
         this.source = source;
         this.reader = reader;
         this.clock = clock;
+    }
+
+    /** Starts the requests when the reader is first needed, so that a process without users asks nothing. */
+    public static Supplier<Future<SessionReader>> onDemand(
+            Vertx vertx, SessionSource source, SessionReader reader, Clock clock) {
+        Promise<Void> needed = Promise.promise();
+        Future<SessionReader> following = needed.future()
+                .compose(now -> start(vertx, source, reader, clock))
+                .map(reader);
+        return () -> {
+            needed.tryComplete();
+            return following;
+        };
     }
 
     /** Starts the requests. Completes after the first one, even if it failed. */

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TrustedProxies {
     private static final Logger LOG = LoggerFactory.getLogger(TrustedProxies.class);
-    private static final String SETTING = "http.trusted-proxies";
+    static final String SETTING = "http.trusted-proxies";
     static final String FORWARDED_FOR = "X-Forwarded-For";
     /** Some load balancers add the client's port. */
     private static final Pattern PORT = Pattern.compile("^([0-9.]+|\\[.*]):\\d{1,5}$");

@@ -2,9 +2,9 @@ package dev.bourse.platform.launch;
 
 import dev.bourse.platform.cluster.ClusterOptions;
 import dev.bourse.platform.cluster.replay.LogFolder;
-import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.store.ConfigurationOptions;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.management.ManagementOptions;
 import dev.bourse.platform.telemetry.LatencyThresholds;
 import dev.bourse.platform.telemetry.LoggingOptions;
@@ -35,8 +35,8 @@ record ProcessOptions(
      */
     static ProcessOptions from(Settings settings, Group... groups) {
         boolean standalone = groups.length > 1;
-        // Declares the market's settings in every process, so that all processes can be given the same ones.
-        MarketOptions.from(settings);
+        // Declares the market and access settings in every process, so that all processes can be given the same ones.
+        AccessPolicy.from(settings);
         if (Arrays.stream(groups).map(Group::name).anyMatch(ANALYSIS_GROUPS::contains)
                 && settings.flag("cluster.join", !standalone)) {
             if (settings.text(LogFolder.KEY).isEmpty()) {

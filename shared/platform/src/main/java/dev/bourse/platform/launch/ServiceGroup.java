@@ -4,8 +4,11 @@ import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AccessGuard;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.http.HttpOptions;
+import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionFollower;
 import dev.bourse.platform.http.SessionSource;
@@ -32,13 +35,14 @@ public abstract class ServiceGroup implements Group {
     private static final int WORKERS = 3;
 
     private final String name;
-    private final Optional<SessionSource> localGateway;
+    private final Optional<LocalGateway> localGateway;
     private final Deque<Supplier<Future<?>>> stops = new ConcurrentLinkedDeque<>();
     private volatile @Nullable HttpOptions http;
+    private volatile @Nullable AccessPolicy access;
     private volatile Optional<HostPort> bound = Optional.empty();
 
     /** @param localGateway the gateway in this process, empty to use the gateway in the settings */
-    protected ServiceGroup(String name, Optional<SessionSource> localGateway) {
+    protected ServiceGroup(String name, Optional<LocalGateway> localGateway) {
         this.name = name;
         this.localGateway = localGateway;
     }
@@ -53,6 +57,7 @@ public abstract class ServiceGroup implements Group {
         Vertx vertx = DedicatedVertx.start(name, WORKERS);
         onStop(vertx::close);
         http = HttpOptions.from(settings);
+        access = AccessPolicy.from(settings);
         return start(node, settings, vertx);
     }
 
@@ -70,10 +75,14 @@ public abstract class ServiceGroup implements Group {
             HostPort address,
             SessionSource.Options gateway,
             Function<SessionReader, Future<Router>> routes) {
-        SessionSource source = localGateway.orElseGet(() -> gateway.source(vertx));
+        SessionSource source = localGateway.map(LocalGateway::sessions).orElseGet(() -> gateway.source(vertx));
+        Supplier<Optional<Origin>> origin =
+                localGateway.map(LocalGateway::origin).orElse(gateway::gateway);
         SessionReader sessions = new SessionReader(gateway.key(), clock::ageMillis);
         return vertx.deployVerticle(context -> SessionFollower.start(vertx, source, sessions, clock)
                 .compose(asked -> routes.apply(sessions))
+                .map(router ->
+                        guarded(router, new AccessGuard(vertx, origin, () -> Future.succeededFuture(sessions), clock)))
                 .compose(router -> new HttpListener(
                                 vertx, name, HttpListener.bounded(address), Objects.requireNonNull(http))
                         .start(router))
@@ -81,6 +90,11 @@ public abstract class ServiceGroup implements Group {
                     bound = Optional.of(address.withPort(server.actualPort()));
                     LOG.info("{}: listening on {}", name, bound.get());
                 }));
+    }
+
+    private Router guarded(Router router, AccessGuard guard) {
+        router.route().order(-1).handler(Objects.requireNonNull(access)).handler(guard::ifPrivate);
+        return router;
     }
 
     /** Adds a step of {@link #stop}, which runs before those that were added earlier. */

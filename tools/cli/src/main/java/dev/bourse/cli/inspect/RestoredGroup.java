@@ -4,6 +4,7 @@ import dev.bourse.exchange.archive.FollowedArchive;
 import dev.bourse.marketdata.MarketDataGroup;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.telemetry.Health;
@@ -41,7 +42,7 @@ final class RestoredGroup implements Group {
     RestoredGroup(Restored restored, Runnable atEnd) {
         this.restored = restored;
         this.atEnd = atEnd;
-        marketData = MarketDataGroup.quiet(settings -> restored.exchange(), session);
+        marketData = MarketDataGroup.quiet(settings -> restored.exchange(), new LocalGateway(session, Optional::empty));
         reporting = ReportingGroup.liveOnly(restored.exchange(), session);
     }
 

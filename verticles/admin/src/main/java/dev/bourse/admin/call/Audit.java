@@ -85,6 +85,7 @@ public final class Audit {
             EnumSet.of(Call.ALERTS, Call.SET_ALERT, Call.DELETE_ALERT, Call.MARK_FIRINGS_SEEN);
     /** A console repeats these calls each second. They read no data of users. */
     private static final Set<Call> MONITORING = EnumSet.of(
+            Call.CALLER,
             Call.OVERVIEW,
             Call.GLOBAL_BOOK,
             Call.SYSTEM,

@@ -28,6 +28,7 @@ public final class Calls {
     private final Contract contract;
     private final Audit audit;
     private final SecondFactorCheck secondFactors;
+    private final boolean isPrivate;
     private final Hop trading;
     private final CallsInProgress inProgress;
 
@@ -42,7 +43,9 @@ public final class Calls {
             Audit audit,
             SecondFactorCheck secondFactors,
             Hop trading,
-            CallsInProgress inProgress) {
+            CallsInProgress inProgress,
+            boolean isPrivate) {
+        this.isPrivate = isPrivate;
         this.secondFactors = secondFactors;
         this.trading = trading;
         this.inProgress = inProgress;
@@ -115,6 +118,9 @@ public final class Calls {
     private Future<Reply> handle(Call call, Request request, boolean approved) {
         long began = System.nanoTime();
         try {
+            if (isPrivate) {
+                PrivateAccess.check(call, request.principal(), false);
+            }
             request.principal().authorize(call);
             secondFactors.requireEnrolled(call, request.principal());
             contract.check(

@@ -32,6 +32,7 @@ final class ChangedValues {
                 user(request.principal().user());
             case CREATE_USER, ADD_MEMBER -> user(text(new Body.NewUser(request.body()).user()));
             case CHANGE_USER,
+                    SET_PERMISSIONS,
                     CHANGE_MEMBER,
                     CHANGE_ROLE,
                     ATTACH_ACCOUNT,
@@ -63,6 +64,9 @@ final class ChangedValues {
                                 user.credentials().keys().stream().map(Key::id).toList()))
                 // A higher number means that the sessions have ended.
                 .put("sessionGeneration", user.credentials().generation());
+        if (user.export()) {
+            json.put("export", true);
+        }
         user.claim().map(AccountClaim::account).ifPresent(account -> json.put("account", account));
         user.membership()
                 .ifPresent(member ->

@@ -2,6 +2,7 @@ package dev.bourse.admin.call;
 
 import dev.bourse.admin.access.Principal;
 import dev.bourse.admin.audit.AuditEntry;
+import dev.bourse.admin.identity.User;
 import dev.bourse.admin.identity.Users;
 import dev.bourse.admin.store.AuditLog;
 import dev.bourse.platform.access.Role;
@@ -60,6 +61,12 @@ public final class ReportedReads {
 
     /** Answers {@code recordRead}. */
     public Future<Reply> record(Request request) {
+        if (new Body.ReportedRead(request.body()).export().flag()
+                && users.user(request.principal().user())
+                        .filter(User::mayExport)
+                        .isEmpty()) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "SQL queries require the export permission. Ask an operator");
+        }
         AuditEntry entry = entry(request);
         List<?> read = List.of(entry.caller(), entry.call(), entry.parameters(), entry.outcome());
         // A page that shows a report repeats its call.

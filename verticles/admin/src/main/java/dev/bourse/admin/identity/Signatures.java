@@ -8,7 +8,6 @@ import dev.bourse.platform.http.problem.Problem;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -78,7 +77,11 @@ public final class Signatures {
 
     /** The text that is signed. */
     public static String text(String method, String target, String timestamp, String nonce, byte[] body) {
-        return method + "\n" + target + "\n" + timestamp + "\n" + nonce + "\n" + sha256(body);
+        return text(method, target, timestamp, nonce, Secret.sha256(body));
+    }
+
+    private static String text(String method, String target, String timestamp, String nonce, String bodyHash) {
+        return String.join("\n", method, target, timestamp, nonce, bodyHash);
     }
 
     /**
@@ -88,6 +91,12 @@ public final class Signatures {
      * @param from address of the client
      */
     public Principal principal(Signed signed, String method, String target, byte[] body, Address from, long nowMillis) {
+        return principal(signed, method, target, Secret.sha256(body), from, nowMillis);
+    }
+
+    /** The same for a body that is known only by its hash. */
+    public Principal principal(
+            Signed signed, String method, String target, String bodyHash, Address from, long nowMillis) {
         if (!DIGITS.matcher(signed.timestamp()).matches()) {
             throw invalid("Bourse-Timestamp", "Bourse-Timestamp must be microseconds since 1970 UTC");
         }
@@ -103,7 +112,7 @@ public final class Signatures {
                             + " ms behind. The timestamp is in microseconds");
         }
         // An unknown key takes as long as a known one, so that the time does not show which keys exist.
-        String text = text(method, target, signed.timestamp(), signed.nonce(), body);
+        String text = text(method, target, signed.timestamp(), signed.nonce(), bodyHash);
         boolean right = secretOf(signed.key()).verifies(text, signed.signature());
         Principal principal = owner(signed.key(), right, "signature", from, nowMillis);
         rejectReplay(principal.user(), signed, nowMillis - age, nowMillis);
@@ -216,13 +225,5 @@ public final class Signatures {
 
     private static Problem invalid(String header, String detail) {
         return Problem.of(ErrorCode.INVALID_SIGNATURE, detail).field(header);
-    }
-
-    private static String sha256(byte[] body) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JVM has SHA-256", missing);
-        }
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param createdMillis time of creation
  * @param enabled whether the user may make calls
  * @param registered whether the user has registered without an operator and is not verified yet
+ * @param export whether an operator has permitted bulk export
  * @param credentials password, second factor, sessions and keys
  * @param affiliation the own account or the firm
  */
@@ -23,6 +24,7 @@ public record User(
         long createdMillis,
         boolean enabled,
         boolean registered,
+        boolean export,
         UserCredentials credentials,
         Optional<Affiliation> affiliation) {
     /** Maximum number of keys of a user. */
@@ -35,21 +37,29 @@ public record User(
     public static User created(String name, Role role, long createdMillis, String passwordHash, boolean registered) {
         UserCredentials credentials = new UserCredentials(
                 passwordHash, createdMillis, List.of(), List.of(), Optional.empty(), Optional.empty());
-        return new User(name, role, 1, createdMillis, true, registered, credentials, Optional.empty());
+        return new User(name, role, 1, createdMillis, true, registered, false, credentials, Optional.empty());
     }
 
     /** A trader who has registered from an address, in the form that limits use. */
     public static User registered(String name, long createdMillis, String passwordHash, String address) {
         User user = created(name, Role.TRADER, createdMillis, passwordHash, true);
         return new User(
-                name, user.role, 1, createdMillis, true, true, user.credentials.withAddress(address), Optional.empty());
+                name,
+                user.role,
+                1,
+                createdMillis,
+                true,
+                true,
+                false,
+                user.credentials.withAddress(address),
+                Optional.empty());
     }
 
     /** A new member of a firm. */
     public static User member(String name, long createdMillis, String passwordHash, FirmMembership membership) {
         UserCredentials credentials = new UserCredentials(
                 passwordHash, createdMillis, List.of(), List.of(), Optional.empty(), Optional.empty());
-        return new User(name, Role.TRADER, 1, createdMillis, true, false, credentials, Optional.of(membership));
+        return new User(name, Role.TRADER, 1, createdMillis, true, false, false, credentials, Optional.of(membership));
     }
 
     /** Whether the user began as a demo user, with play money. */
@@ -107,7 +117,27 @@ public record User(
     /** Changes the role. Ends all sessions and revokes all keys, because they were issued for the old role. */
     public User withRole(Role newRole) {
         UserCredentials onlyPassword = credentials.withPassword(credentials.passwordHash(), false);
-        return new User(name, newRole, version + 1, createdMillis, enabled, false, onlyPassword, affiliation);
+        return new User(name, newRole, version + 1, createdMillis, enabled, false, export, onlyPassword, affiliation);
+    }
+
+    /** Grants or revokes the export permission. */
+    public User withExport(boolean permitted) {
+        return new User(
+                name, role, version + 1, createdMillis, enabled, registered, permitted, credentials, affiliation);
+    }
+
+    /** Whether the user may export data in bulk. Operators always may. */
+    public boolean mayExport() {
+        return export || role == Role.OPERATOR;
+    }
+
+    /** Whether the user was invited, and has not chosen a password yet. */
+    public boolean isInvited() {
+        return Password.isUnmatchable(credentials.passwordHash())
+                && role == Role.TRADER
+                && affiliation.isEmpty()
+                && !isDemo()
+                && !name.startsWith(Users.INTERNAL_PREFIX);
     }
 
     /** Ends all sessions. */
@@ -193,6 +223,7 @@ public record User(
 
     private User next(
             boolean enabledNow, boolean stillRegistered, UserCredentials changed, Optional<Affiliation> affiliated) {
-        return new User(name, role, version + 1, createdMillis, enabledNow, stillRegistered, changed, affiliated);
+        return new User(
+                name, role, version + 1, createdMillis, enabledNow, stillRegistered, export, changed, affiliated);
     }
 }

@@ -4,6 +4,7 @@ import dev.bourse.admin.access.Principal;
 import dev.bourse.admin.identity.Sessions;
 import dev.bourse.admin.identity.Signatures;
 import dev.bourse.admin.identity.Signatures.Signed;
+import dev.bourse.platform.http.GatewayClient;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -45,6 +46,16 @@ public final class Authentication {
                 headers.get("Bourse-Signature"));
         if (authorization != null && signed.isPresent()) {
             throw invalidToken("Send either an access token or a signature, not both");
+        }
+        if (signed.isPresent()
+                && target.equals(GatewayClient.CALLER)
+                && headers.contains(GatewayClient.SIGNED_REQUEST)) {
+            String[] original = headers.get(GatewayClient.SIGNED_REQUEST).split(" ");
+            if (original.length != 3) {
+                throw Problem.of(ErrorCode.INVALID_SIGNATURE, "Expected a method, a target and a body hash")
+                        .field(GatewayClient.SIGNED_REQUEST);
+            }
+            return signatures.principal(signed.get(), original[0], original[1], original[2], from, nowMillis);
         }
         if (signed.isPresent()) {
             return signatures.principal(signed.get(), method, target, body, from, nowMillis);

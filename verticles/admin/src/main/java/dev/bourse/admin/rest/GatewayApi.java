@@ -3,9 +3,11 @@ package dev.bourse.admin.rest;
 import dev.bourse.admin.access.CallPriority;
 import dev.bourse.admin.access.Principal;
 import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.PrivateAccess;
 import dev.bourse.admin.call.RateLimiter;
 import dev.bourse.admin.call.Request;
 import dev.bourse.admin.identity.SecondFactorCodes;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
@@ -181,6 +183,9 @@ public final class GatewayApi {
         try {
             if (!CallPriority.limitsItself(call)) {
                 admit(context, principal, isProtective(call, principal, context));
+            }
+            if (AccessPolicy.modeOf(context) == AccessPolicy.Mode.PRIVATE) {
+                PrivateAccess.check(call, principal, AccessPolicy.isForwarded(context.request()));
             }
             Fields parameters = new Fields(Requests.parameters(context));
             // A caller that may not make the call gets that error first, even if the body is invalid.

@@ -221,7 +221,7 @@ final class IdentityCalls {
                 });
     }
 
-    private void admit(Address address) {
+    void admit(Address address) {
         admit(new Source(address.counted(), ""));
     }
 

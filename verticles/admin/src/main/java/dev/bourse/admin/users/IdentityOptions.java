@@ -3,6 +3,7 @@ package dev.bourse.admin.users;
 import dev.bourse.admin.identity.Password;
 import dev.bourse.admin.identity.Sessions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AccessPolicy;
 import java.time.Duration;
 
 /**
@@ -69,8 +70,14 @@ public record IdentityOptions(
     }
 
     private static Registration registration(Settings settings) {
+        boolean isPrivate = AccessPolicy.from(settings).isPrivate();
+        boolean open = settings.flag("gateway.registration", !isPrivate);
+        if (open && isPrivate) {
+            settings.fault(
+                    "gateway.registration", "'true' requires http.access=public. A private service invites its users");
+        }
         return new Registration(
-                settings.flag("gateway.registration", true),
+                open,
                 settings.integer("gateway.max-unverified", 10_000, 1, 10_000_000),
                 settings.integer("gateway.max-unverified-of-address", 100, 1, 10_000_000),
                 1_000_000L * settings.integer("gateway.max-unverified-files", 10_000, 1, 10_000_000),

@@ -61,6 +61,7 @@ final class UserCalls {
                 .putIndependent(Call.USERS, this::list)
                 .putIndependent(Call.USER, request -> Future.succeededFuture(Reply.ok(details(requestedUser(request)))))
                 .putIndependent(Call.CHANGE_USER, this::change)
+                .putIndependent(Call.SET_PERMISSIONS, this::setPermissions)
                 .putIndependent(Call.CHANGE_ROLE, this::changeRole)
                 .putIndependent(Call.RESET_PASSWORD, this::resetPassword)
                 .putIndependent(Call.RESET_SECOND_FACTOR, this::resetSecondFactor)
@@ -136,6 +137,17 @@ final class UserCalls {
             return Future.succeededFuture(Reply.ok(details(user)));
         }
         return changes.change(user.name(), newest -> withRole(newest, role))
+                .map(changed -> Reply.ok(details(requestedUser(request))));
+    }
+
+    private Future<Reply> setPermissions(Request request) {
+        Field export = new Body.Permissions(request.body()).export();
+        User user = requestedUser(request);
+        if (user.role() == Role.OPERATOR) {
+            throw Problem.of(ErrorCode.CONFLICT, user.name() + " is an operator, and so has all permissions")
+                    .field("user");
+        }
+        return changes.change(user.name(), latest -> latest.withExport(export.flag()))
                 .map(changed -> Reply.ok(details(requestedUser(request))));
     }
 
@@ -231,7 +243,10 @@ final class UserCalls {
         user.claim().ifPresent(claim -> json.account(claim.account()));
         user.claim().filter(claim -> claim.documents().isEmpty()).ifPresent(claim -> json.attached(true));
         user.membership().ifPresent(member -> json.firm(member.firm()));
-        return json.demo(unlessFalse(user.isDemo()))
+        return json.export(unlessFalse(user.mayExport()))
+                .invited(unlessFalse(user.isInvited()))
+                .selfRegistered(unlessFalse(user.registered()))
+                .demo(unlessFalse(user.isDemo()))
                 .signInName(user.credentials().signInName().orElse(null));
     }
 }

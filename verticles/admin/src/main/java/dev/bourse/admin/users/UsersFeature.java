@@ -5,6 +5,7 @@ import dev.bourse.admin.call.Calls;
 import dev.bourse.admin.call.Feature;
 import dev.bourse.admin.call.SecondFactorCheck;
 import dev.bourse.admin.identity.FirmMembership;
+import dev.bourse.admin.identity.Invitations;
 import dev.bourse.admin.identity.SecondFactorCodes;
 import dev.bourse.admin.identity.Sessions;
 import dev.bourse.admin.identity.Signatures;
@@ -102,6 +103,8 @@ public final class UsersFeature implements Feature {
         identity.addTo(calls);
         new SecondFactorCalls(users, changes, codes, factors, identity, clock).addTo(calls);
         userCalls.addTo(calls);
+        new InvitationCalls(users, this, identity, new Invitations(stores.secret()), clock).addTo(calls);
+        new CallerCalls(sessions, signatures, clock).addTo(calls);
 
         new KeyCalls(users, changes, signatures, random, clock, admin.exchange()).addTo(calls);
         new PreferenceCalls(admin.vertx(), stores.preferences(), users, clock).addTo(calls);

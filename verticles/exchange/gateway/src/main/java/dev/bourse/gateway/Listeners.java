@@ -9,9 +9,12 @@ import dev.bourse.gateway.entry.RemoteQueryModel;
 import dev.bourse.gateway.socket.Client;
 import dev.bourse.gateway.socket.Sockets;
 import dev.bourse.gateway.trading.EventStreams;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -72,6 +75,10 @@ final class Listeners {
     }
 
     private void accept(RoutingContext handshake) {
+        if (AccessPolicy.modeOf(handshake) == AccessPolicy.Mode.PRIVATE
+                && !options.admin().access().isPrivate()) {
+            throw Problem.of(ErrorCode.NOT_CONFIGURED, "http.access must also be private for the gateway");
+        }
         Address address = ConnectionGuard.of(handshake).client();
         socketServer.accept(handshake, Party.of(address), connection -> sockets.open(connection, address));
     }

@@ -12,7 +12,7 @@ import dev.bourse.marketdata.multicast.NoMulticast;
 import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.launch.ServiceGroup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -42,8 +42,8 @@ public final class MarketDataGroup extends ServiceGroup {
         this(source, true, Optional.empty());
     }
 
-    private MarketDataGroup(Source source, boolean multicastByDefault, Optional<SessionSource> sessions) {
-        super(NAME, sessions);
+    private MarketDataGroup(Source source, boolean multicastByDefault, Optional<LocalGateway> gateway) {
+        super(NAME, gateway);
         this.source = source;
         this.multicastByDefault = multicastByDefault;
     }
@@ -51,10 +51,10 @@ public final class MarketDataGroup extends ServiceGroup {
     /**
      * Creates a group that sends multicast only if the settings enable it.
      *
-     * @param sessions the gateway of this process, used in place of the configured one
+     * @param gateway the gateway of this process, used in place of the configured one
      */
-    public static MarketDataGroup quiet(Source source, SessionSource sessions) {
-        return new MarketDataGroup(source, false, Optional.of(sessions));
+    public static MarketDataGroup quiet(Source source, LocalGateway gateway) {
+        return new MarketDataGroup(source, false, Optional.of(gateway));
     }
 
     @Override

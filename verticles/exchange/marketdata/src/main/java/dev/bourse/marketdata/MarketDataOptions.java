@@ -8,6 +8,7 @@ import dev.bourse.marketdata.multicast.MulticastOptions;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.http.socket.SocketServer;
 import java.nio.file.Path;
@@ -103,6 +104,10 @@ public record MarketDataOptions(
 
     private static Optional<MulticastOptions> multicast(Settings settings, boolean byDefault) {
         MulticastOptions multicast = MulticastOptions.from(settings);
-        return settings.flag("marketdata.multicast", byDefault) ? Optional.of(multicast) : Optional.empty();
+        if (!settings.flag("marketdata.multicast", byDefault)) {
+            return Optional.empty();
+        }
+        AccessPolicy.requirePublic(settings, "marketdata.multicast");
+        return Optional.of(multicast);
     }
 }

@@ -9,6 +9,7 @@ import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ContractCalls;
+import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.TestSessions;
 import io.vertx.core.Future;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,8 @@ class MarketDataIT {
     private static final long TIMEOUT_SECONDS = 60;
     private static final CoreOutputs CORE = new CoreOutputs();
     private static final TestSessions SESSIONS = TestSessions.standingStill();
-    private static final MarketDataGroup GROUP = MarketDataGroup.quiet(settings -> from -> CORE, SESSIONS);
+    private static final MarketDataGroup GROUP =
+            MarketDataGroup.quiet(settings -> from -> CORE, new LocalGateway(SESSIONS, Optional::empty));
     private static Vertx vertx;
     private static HttpClientAgent http;
     private static WebSocketClient sockets;

@@ -15,6 +15,7 @@ import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.http.Strangers;
 import dev.bourse.platform.http.TestSessions;
 import io.vertx.core.Future;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +73,8 @@ class MarketDataRolesIT {
 
     private final CoreOutputs core = new CoreOutputs();
     private final TestSessions sessions = TestSessions.standingStill();
-    private final MarketDataGroup group = MarketDataGroup.quiet(settings -> from -> core, sessions);
+    private final MarketDataGroup group =
+            MarketDataGroup.quiet(settings -> from -> core, new LocalGateway(sessions, Optional::empty));
     private Vertx vertx;
     private HttpClientAgent http;
 
@@ -173,7 +176,8 @@ class MarketDataRolesIT {
     void noisyNeighbour() throws Exception {
         CoreOutputs outputs = new CoreOutputs();
         outputs.buy(10, 9_990);
-        MarketDataGroup small = MarketDataGroup.quiet(settings -> from -> outputs, sessions);
+        MarketDataGroup small =
+                MarketDataGroup.quiet(settings -> from -> outputs, new LocalGateway(sessions, Optional::empty));
         Settings settings = Settings.of(Map.of(
                 "marketdata.port", "0",
                 "marketdata.max-requests", "20",

@@ -69,7 +69,7 @@ public final class ReportingGroup extends ServiceGroup {
 
     private ReportingGroup(
             Function<Settings, FollowedOutputs.Source> sources, Optional<LocalGateway> gateway, boolean stores) {
-        super(NAME, gateway.map(LocalGateway::sessions));
+        super(NAME, gateway);
         this.sources = sources;
         this.gateway = gateway;
         this.stores = stores;

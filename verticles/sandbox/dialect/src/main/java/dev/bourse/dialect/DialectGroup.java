@@ -4,6 +4,7 @@ import dev.bourse.admin.AdminOptions;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -75,6 +76,7 @@ public final class DialectGroup implements Group {
     private static Dialect.Api api(Dialect dialect, Settings settings) {
         Dialect.Api api = dialect.api(settings);
         if (api.enabled()) {
+            AccessPolicy.requirePublic(settings, dialect.name() + ".enabled");
             AdminOptions.requireTls(
                     settings, dialect.name() + ".host", api.address().host());
         }

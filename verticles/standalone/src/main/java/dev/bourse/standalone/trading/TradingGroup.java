@@ -65,7 +65,8 @@ public final class TradingGroup implements Group {
     private final ExchangeGroup exchange;
     private final AdminGroup admin = new AdminGroup();
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
-    private final MarketDataGroup marketData = MarketDataGroup.quiet(settings -> outputs(), gateway::ended);
+    private final MarketDataGroup marketData =
+            MarketDataGroup.quiet(settings -> outputs(), new LocalGateway(gateway::ended, this::gatewayOrigin));
     private final Optional<LocalGateway> local =
             Optional.of(new LocalGateway(this::endedSessions, this::gatewayOrigin));
     private final HistoryGroup history = new HistoryGroup(settings -> outputs(), local, this::analysedSimulation);

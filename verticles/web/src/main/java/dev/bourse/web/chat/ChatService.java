@@ -2,18 +2,14 @@ package dev.bourse.web.chat;
 
 import dev.bourse.platform.access.AccessToken;
 import dev.bourse.platform.access.SessionReader;
-import dev.bourse.platform.access.VerifyingKey;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.cluster.Node;
-import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.BearerTokens;
 import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.Reply;
-import dev.bourse.platform.http.SessionFollower;
-import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
@@ -33,10 +29,9 @@ import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,9 +54,9 @@ public final class ChatService {
     private final Vertx vertx;
     private final Clock clock;
     private final Chat chat;
-    private final SessionSource gateway;
+
     private final OnDemandTimer waker;
-    private final SessionReader sessions;
+    private final Supplier<Future<SessionReader>> sessions;
     private final TokenBuckets<String> reads = new TokenBuckets<>(25, 100, MAX_CALLS);
     private final TokenBuckets<String> writes = new TokenBuckets<>(1, 20, MAX_CALLS);
     private final FairPool calls =
@@ -75,30 +70,18 @@ public final class ChatService {
     private final Counter sent;
     private final Counter failures;
     private List<WaitingCall> waiting = new ArrayList<>();
-    private @Nullable Future<Void> followingSessions;
-    private long wokenAtChange;
 
-    /**
-     * The options of the chat.
-     *
-     * @param gatewayKey the only key that may sign access tokens. If it is empty, the gateway names its key
-     */
-    public record Options(Optional<VerifyingKey> gatewayKey) {
-        /** Reads {@code sessions.gateway-key}. */
-        public static Options from(Settings settings) {
-            return new Options(SessionSource.Options.keyOf(settings));
-        }
-    }
+    private long wokenAtChange;
 
     private record WaitingCall(String user, String version, long sinceMillis, Promise<Void> woken) {}
 
-    public ChatService(Node node, Context context, Options options, SessionSource gateway) {
+    public ChatService(Node node, Context context, Supplier<Future<SessionReader>> sessions) {
         this.vertx = context.owner();
         this.clock = node.clock();
         this.chat = new Chat(node.chat().on(context), clock, MAX_ROOMS);
-        this.gateway = gateway;
+
         this.waker = new OnDemandTimer(context, WAKE_MILLIS, this::wake);
-        this.sessions = new SessionReader(options.gatewayKey(), clock::ageMillis);
+        this.sessions = sessions;
         this.sent = node.telemetry().counter("chat.messages", "Chat messages acknowledged by this process");
         this.failures = node.telemetry()
                 .counter("chat.failures", "Requests rejected because the chat was full or its cache was unavailable");
@@ -210,9 +193,9 @@ public final class ChatService {
 
     private Operations.Handler signedIn(
             TokenBuckets<String> rates, BiFunction<AccessToken, ApiRequest, Future<ApiDocument>> answer) {
-        return request -> followSessions()
-                .compose(known -> {
-                    AccessToken caller = BearerTokens.require(sessions, request.authorization(), clock.millis());
+        return request -> sessions.get()
+                .compose(reader -> {
+                    AccessToken caller = BearerTokens.require(reader, request.authorization(), clock.millis());
                     rates.admit(caller.user(), clock.monotonicNanos(), request.quota());
                     return PoolPermits.during(
                             caller.verified() ? calls : callsOfUnverified,
@@ -221,14 +204,6 @@ public final class ChatService {
                 })
                 .map(Reply::ok)
                 .recover(failure -> Future.failedFuture(failure instanceof Problem ? failure : unavailable(failure)));
-    }
-
-    /** Begins with the first call, because the web group starts before the gateway and also runs without one. */
-    private Future<Void> followSessions() {
-        if (followingSessions == null) {
-            followingSessions = SessionFollower.start(vertx, gateway, sessions, clock);
-        }
-        return followingSessions;
     }
 
     private Problem unavailable(Throwable failure) {

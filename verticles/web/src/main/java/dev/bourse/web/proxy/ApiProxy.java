@@ -1,5 +1,7 @@
 package dev.bourse.web.proxy;
 
+import dev.bourse.platform.http.AccessGuard;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.CommonHeaders;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Origin;
@@ -34,7 +36,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 
 /**
  * Forwards API calls and WebSockets to the groups that answer them. No call waits for another one here: each has a
@@ -56,9 +57,6 @@ public final class ApiProxy {
     private static final int KEEP_ALIVE_SECONDS = 10;
 
     private static final MediaType PROBLEM = MediaType.parse("application/problem+json");
-
-    /** Headers by which a client could claim a false address, host name or protocol. */
-    private static final Pattern FORWARDED = Pattern.compile("(?i)forwarded|x-forwarded-.*|x-real-ip");
 
     /** A key in the context of a call, set once the call has a connection to its group. */
     private static final String SENT = "sent";
@@ -88,6 +86,14 @@ public final class ApiProxy {
     }
 
     private void forward(RoutingContext context, Upstream upstream) {
+        AccessPolicy.Mode mode = AccessPolicy.modeOf(context);
+        if (mode == AccessPolicy.Mode.PRIVATE
+                && upstreams.origin(upstream).isEmpty()
+                && !AccessGuard.hasCredentials(context.request())) {
+            throw AccessPolicy.loginRequired();
+        }
+        // The upstream group authenticates the request, because a signature can be verified only once.
+        context.request().headers().set(AccessPolicy.HEADER, mode.name());
         Optional<Origin> origin = upstreams.origin(upstream);
         if (origin.isPresent()) {
             forward(context, upstream.group(), origin.get());
@@ -139,7 +145,7 @@ public final class ApiProxy {
         public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
             MultiMap headers = context.request().headers();
             List.copyOf(headers.names()).stream()
-                    .filter(FORWARDED.asMatchPredicate())
+                    .filter(AccessPolicy.FORWARDING)
                     .forEach(headers::remove);
             headers.set("X-Forwarded-For", connection.client().toString());
             // The Connection header lists headers for a proxy to drop, so a client could use it to drop

@@ -8,6 +8,7 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.http.AccessGuard;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
@@ -43,6 +44,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -148,7 +150,13 @@ public final class AnalysisApi {
      * @param maxQueries queries to other groups at a time
      */
     public Future<Router> router(
-            Vertx vertx, AnalysisStream stream, ChatService chat, Checks checks, int maxQueries, Clock clock) {
+            Vertx vertx,
+            AnalysisStream stream,
+            ChatService chat,
+            Checks checks,
+            AccessGuard access,
+            int maxQueries,
+            Clock clock) {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
             SignalExplanations explanations = new SignalExplanations(owners, history);
@@ -178,7 +186,8 @@ public final class AnalysisApi {
             router.post(PREFIX + "/checks").handler(BodyHandler.create(false).setBodyLimit(2 * MAX_BODY_BYTES));
             router.post(ChatService.PREFIX + "/*")
                     .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
-            router.get(PREFIX + "/stream").handler(stream.start(vertx, contract));
+            guard(router, contract, access);
+            router.get(PREFIX + "/stream").handler(access).handler(stream.start(vertx, contract));
             Checks paced = paced(vertx, checks, clock);
             ContractRouter.Service checking = (operation, context) -> new Operations(contract)
                     .put(operation, answering(request -> check(paced, request, partyOf(context))))
@@ -186,6 +195,19 @@ public final class AnalysisApi {
             router.route()
                     .subRouter(ContractRouter.create(vertx, contract, shared(operations, checking, maxQueries, clock)));
             return router;
+        });
+    }
+
+    /**
+     * Guards every operation of the contract. A news vendor is not a user, and {@link NewsService} checks its token.
+     */
+    private static void guard(Router router, Contract contract, AccessGuard access) {
+        ContractRouter.before(router, contract, (operation, context) -> {
+            if (operation.equals("sendNews") && context.request().headers().contains(HttpHeaders.AUTHORIZATION)) {
+                context.next();
+            } else {
+                access.handle(context);
+            }
         });
     }
 

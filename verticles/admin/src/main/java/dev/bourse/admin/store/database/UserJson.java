@@ -35,6 +35,7 @@ final class UserJson {
                 .put("enabled", user.enabled())
                 .put("generation", credentials.generation())
                 .put("registered", user.registered())
+                .put("export", user.export())
                 .put(
                         "keys",
                         new JsonArray(
@@ -77,6 +78,7 @@ final class UserJson {
                 json.getLong("created"),
                 json.getBoolean("enabled"),
                 json.getBoolean("registered"),
+                json.getBoolean("export", false),
                 new UserCredentials(
                         text(json, "hash"),
                         json.getLong("generation"),

@@ -1,6 +1,7 @@
 package dev.bourse.gateway.backoffice.routing;
 
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public record RoutingOptions(List<Market> markets, Optional<Origin> web, Duratio
     public static RoutingOptions from(Settings settings) {
         Optional<String> address = settings.text("routing.web");
         Optional<Origin> web = address.flatMap(Origin::of);
+        web.ifPresent(origin -> AccessPolicy.requirePublic(settings, "routing.web"));
         if (address.isPresent() && web.isEmpty()) {
             reject(settings, "routing.web", address.get(), "http://127.0.0.1:8080");
         }
