@@ -41,6 +41,8 @@
     <module>verticles/sandbox/alpaca</module>
     <module>verticles/exchange/reporting</module>
     <module>verticles/history</module>
+    <module>verticles/exchange/data</module>
+    <module>verticles/exchange/history</module>
     <module>verticles/sandbox/simulator</module>
     <module>tools/backtest</module>
     <module>verticles/standalone</module>
@@ -144,6 +146,8 @@
     <runs-in-place>false</runs-in-place>
     <!-- The fat jars take a minute, so the script skips them unless a command needs them. -->
     <fat-jars.skip>false</fat-jars.skip>
+    <!-- Whether a module may depend on the exchange or Aeron. The signal modules set it to false. -->
+    <exchange.allowed>true</exchange.allowed>
   </properties>
 
   <dependencyManagement>
@@ -177,6 +181,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-data</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-data</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-state</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-classification</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-webroot</artifactId><version>${project.version}</version></dependency>
@@ -192,6 +197,8 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-fix</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-reporting</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-history</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-data</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-standalone</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-dialect</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-binance</artifactId><version>${project.version}</version></dependency>
@@ -357,6 +364,24 @@
                   <message>Bourse needs JDK 25 or newer, but Maven runs on ${java.version}. Set JAVA_HOME, or use ./bourse, which finds or installs a JDK.</message>
                 </requireJavaVersion>
                 <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
+            <id>no-exchange</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <skip>${exchange.allowed}</skip>
+              <rules>
+                <bannedDependencies>
+                  <!-- Every exchange and sandbox module depends on bourse-exchange-core. -->
+                  <excludes>
+                    <exclude>io.aeron</exclude>
+                    <exclude>dev.bourse:bourse-exchange-*</exclude>
+                    <exclude>dev.bourse:bourse-client</exclude>
+                  </excludes>
+                  <message>A signal module must not depend on the exchange or Aeron, even in tests. Move that code to verticles/exchange.</message>
+                </bannedDependencies>
               </rules>
             </configuration>
           </execution>

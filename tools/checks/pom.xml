@@ -85,6 +85,10 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-exchange-data</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-state</artifactId>
     </dependency>
     <dependency>
@@ -122,6 +126,10 @@
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-history</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-exchange-history</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

@@ -15,6 +15,7 @@
 
   <properties>
     <main.class>dev.bourse.data.DataApplication</main.class>
+    <exchange.allowed>false</exchange.allowed>
   </properties>
 
   <dependencies>
@@ -24,16 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-exchange-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
       <artifactId>bourse-files</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-exchange-node</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
@@ -46,16 +38,19 @@
       <artifactId>bourse-chaos-venues</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-exchange-client</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <!-- The exchange's feed is tested with the same fixtures as the other feeds. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
       </plugin>

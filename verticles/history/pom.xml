@@ -15,16 +15,13 @@
 
   <properties>
     <main.class>dev.bourse.history.HistoryApplication</main.class>
+    <exchange.allowed>false</exchange.allowed>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-exchange-client</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
@@ -55,12 +52,6 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-openapi</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-exchange-client</artifactId>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -15,6 +15,7 @@
 
   <properties>
     <main.class>dev.bourse.state.StateApplication</main.class>
+    <exchange.allowed>false</exchange.allowed>
   </properties>
 
   <dependencies>

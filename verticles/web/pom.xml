@@ -15,6 +15,7 @@
 
   <properties>
     <main.class>dev.bourse.web.WebApplication</main.class>
+    <exchange.allowed>false</exchange.allowed>
   </properties>
 
   <dependencies>

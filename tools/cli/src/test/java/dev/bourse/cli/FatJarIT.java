@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts the fat jars, with invalid options and with valid ones. */
@@ -36,6 +37,8 @@ class FatJarIT {
                 "exchange/fix",
                 "exchange/marketdata",
                 "exchange/reporting",
+                "exchange/data",
+                "exchange/history",
                 "history"
             })
     void theJarOfEachGroupRunsAlone(String group) throws Exception {
@@ -44,6 +47,19 @@ class FatJarIT {
         assertThat(result.err()).isEmpty();
         assertThat(result.code()).isZero();
         assertThat(result.out()).anyMatch(line -> line.contains("--management.port"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data, --data.feed=exchange", "history, --history.port=0"})
+    void onlyTheAdaptersJarReadsAnExchange(String group, String option) throws Exception {
+        Command.Result plain = Command.run(Map.of(), Command.jar(group, List.of(option)));
+        // The misspelt option stops the process once it has checked its settings.
+        Command.Result adapter =
+                Command.run(Map.of(), Command.jar("exchange/" + group, List.of(option, "--cluster.nmae=x")));
+
+        assertThat(plain.code()).isEqualTo(1);
+        assertThat(plain.err()).singleElement().asString().contains("bourse-exchange-" + group);
+        assertThat(adapter.err()).singleElement().asString().startsWith("bourse: --cluster.nmae is not known");
     }
 
     @Test

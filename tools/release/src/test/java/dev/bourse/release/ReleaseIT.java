@@ -313,7 +313,13 @@ class ReleaseIT {
 
         assertThat(checked.code()).as(checked.text()).isZero();
         assertThat(checked.text())
-                .contains(name + ".tar.gz: OK", "jars/bourse-gateway-", "jars/bourse-exchange-node-", ".tgz: OK");
+                .contains(
+                        name + ".tar.gz: OK",
+                        "jars/bourse-gateway-",
+                        "jars/bourse-exchange-node-",
+                        "jars/bourse-exchange-data-",
+                        "jars/bourse-exchange-history-",
+                        ".tgz: OK");
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.bourse.data;
 
 import dev.bourse.data.DataOptions.BatchOptions;
 import dev.bourse.data.feed.ConfiguredFeeds;
-import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.Feeds;
 import dev.bourse.data.silence.Silence;
@@ -81,7 +80,7 @@ public final class DataGroup implements Group {
                         "1 while the calendar is in continuous trading",
                         () -> Silence.isOpen(calendar, node.clock().millis()) ? 1 : 0);
         LogFolder folder = new LogFolder(node.vertx(), settings);
-        boolean ofExchange = options.feeds().stream().anyMatch(ExchangeFeed.class::isInstance);
+        boolean ofExchange = options.feeds().stream().map(Feed::name).anyMatch(Feeds.EXCHANGE::equals);
         Future<?> ready = (ofExchange && node.logs().ticks().keeps()) || recording.succeeded()
                 ? Future.succeededFuture()
                 : Future.fromCompletionStage(

@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Reads the tick logs of all partitions, in a process that does not write them. */
-final class LoggedTicks {
+public final class LoggedTicks {
     private final Node node;
 
-    LoggedTicks(Node node) {
+    public LoggedTicks(Node node) {
         this.node = node;
     }
 
@@ -57,19 +57,19 @@ final class LoggedTicks {
         return ticks;
     }
 
-    int count() {
+    public int count() {
         return IntStream.range(0, node.partitions().count())
                 .flatMap(partition -> batches(partition).stream().mapToInt(TickBatch::size))
                 .sum();
     }
 
     /** The ticks of one instrument, in the order of the log. */
-    List<Tick> of(String symbol) {
+    public List<Tick> of(String symbol) {
         return ticks().stream().filter(tick -> tick.symbol().equals(symbol)).toList();
     }
 
     /** Asserts that watermarks and epochs never decrease, and that sequences have no gaps. */
-    void assertOrdered() {
+    public void assertOrdered() {
         for (int partition = 0; partition < node.partitions().count(); partition++) {
             List<TickBatch> batches = batches(partition);
             assertThat(batches.stream().map(batch -> batch.header().watermark()))

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Receives the ticks of all partitions in place of the state group. */
-final class TickCollector {
+public final class TickCollector {
     /** A received tick. */
-    record Tick(String symbol, long sequence, long time, long price, long size) {}
+    public record Tick(String symbol, long sequence, long time, long price, long size) {}
 
     private final Node node;
     private final List<Tick> ticks = new ArrayList<>();

@@ -1,8 +1,5 @@
 package dev.bourse.history;
 
-import dev.bourse.exchange.client.ConnectedOutputs;
-import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.ImportedSeeds;
 import dev.bourse.history.query.RecordedScores;
@@ -20,9 +17,8 @@ import dev.bourse.platform.launch.ServiceGroup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.ServiceLoader;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -38,28 +34,35 @@ public final class HistoryGroup extends ServiceGroup {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGroup.class);
 
-    private final Function<Settings, FollowedOutputs.Source> sources;
+    private final Optional<TradeSource> trades;
     private final Optional<LocalGateway> gateway;
     private final Supplier<Optional<Simulation>> simulation;
     private volatile LongSupplier needed = () -> 0;
 
-    /** Follows the exchange in the settings. */
+    /** Uses the gateway in the settings. */
     public HistoryGroup() {
-        this(settings -> ConnectedOutputs.of(settings, HistoryServer.GROUP), Optional.empty(), Optional::empty);
+        this(Optional.empty());
     }
 
     /**
-     * @param sources creates the source of outputs from the settings
+     * Uses the installed {@link TradeSource}, unless trading is disabled.
+     *
+     * @param gateway the gateway in this process, empty to use the gateway in the settings
+     */
+    public HistoryGroup(Optional<LocalGateway> gateway) {
+        this(ServiceLoader.load(TradeSource.class).findFirst(), gateway, Optional::empty);
+    }
+
+    /**
+     * @param trades records the exchange, empty if this process cannot
      * @param gateway the gateway in this process, empty to use the gateway in the settings
      * @param simulation the simulated market in this process, whose invented bars seed its stocks
      */
     public HistoryGroup(
-            Function<Settings, FollowedOutputs.Source> sources,
-            Optional<LocalGateway> gateway,
-            Supplier<Optional<Simulation>> simulation) {
+            Optional<TradeSource> trades, Optional<LocalGateway> gateway, Supplier<Optional<Simulation>> simulation) {
         super(HistoryServer.GROUP, gateway.map(LocalGateway::sessions));
         this.gateway = gateway;
-        this.sources = sources;
+        this.trades = trades;
         this.simulation = simulation;
     }
 
@@ -72,15 +75,25 @@ public final class HistoryGroup extends ServiceGroup {
     public void checkData(Settings settings) {
         HistoryOptions options = HistoryOptions.from(settings);
         if (options.exchange()) {
-            new ModelSnapshots(MarketRecorder.NAME, options.snapshots()).rejectIfTooOld();
+            trades.ifPresent(source -> source.checkData(settings, options.folder()));
         }
     }
 
     @Override
     public void check(Settings settings) {
-        HistoryOptions.from(settings);
+        HistoryOptions options = HistoryOptions.from(settings);
         CalendarOptions.from(settings);
-        Objects.requireNonNull(sources.apply(settings));
+        if (!options.exchange()) {
+            trades.ifPresent(source -> settings.checkUnused(unused -> source.check(unused, options.folder())));
+        } else if (trades.isPresent()) {
+            trades.get().check(settings, options.folder());
+        } else {
+            settings.fault(
+                    HistoryOptions.EXCHANGE,
+                    "is true (the default with trading), but this jar cannot record an exchange. Run the"
+                            + " bourse-exchange-history fat jar instead,"
+                            + " or set trading.enabled=false for a signal service");
+        }
     }
 
     @Override
@@ -89,21 +102,18 @@ public final class HistoryGroup extends ServiceGroup {
         HistoryFolder history = new HistoryFolder(options.folder());
         ParquetFiles files = new ParquetFiles(history);
         Recorders recorders = new Recorders(node, options, history, files);
-        needed = recorders::firstNeededOutput;
+        needed = options.exchange() ? trades.orElseThrow()::firstNeededOutput : () -> Long.MAX_VALUE;
         FileMaintenance maintenance = new FileMaintenance(vertx, files, options, node.clock(), node.telemetry());
         HistoryDatabase database = new HistoryDatabase(history);
         closeOnStop(node, database);
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
         BarQueries bars = new BarQueries(node.vertx(), database, options.query(), calendar, node.clock());
-        TradeCandleQueries tradeCandles =
-                new TradeCandleQueries(node, database, options.query(), calendar, recorders::tradesUntil);
-
         RecordedSignalQueries signals = new RecordedSignalQueries(node, database, options.query());
         serveScorecards(
                 node, new RecordedScores(history, calendar, options.query().megabytes()));
         Future<?> seeds = serveSeeds(node, history, calendar);
         onStop(() -> Future.join(recorders.stop(), maintenance.stop()));
-        onStop(() -> Future.join(bars.close(), tradeCandles.close(), signals.close()));
+        onStop(() -> Future.join(bars.close(), signals.close()));
         QueryProcesses ofUsers = new QueryProcesses(vertx, history, options.processes());
         closeOnStop(node, ofUsers);
         ReadLog log = gateway.map(local -> local.reads().apply(vertx))
@@ -112,7 +122,10 @@ public final class HistoryGroup extends ServiceGroup {
         return recorders
                 .logsCreated()
                 .compose(created -> node.vertx().executeBlocking(() -> {
-                    recorders.open(() -> sources.apply(settings), created);
+                    recorders.open(created);
+                    if (options.exchange()) {
+                        recorders.add(trades.orElseThrow(), settings, database);
+                    }
                     if (gateway.isEmpty()) {
                         // The feeds of other processes may be real.
                         Files.deleteIfExists(options.folder().resolve(DEMO_MARK));

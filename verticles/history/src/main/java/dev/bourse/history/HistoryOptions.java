@@ -1,6 +1,5 @@
 package dev.bourse.history;
 
-import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.MarketOptions;
@@ -19,11 +18,9 @@ import java.time.Duration;
  * @param folder {@code history.folder}: folder of the files
  * @param flush {@code history.flush}: interval at which new rows are converted to Parquet
  * @param retention {@code history.retention}: time after which a day is deleted
- * @param snapshots {@code history.snapshot-folder}, {@code -interval}: snapshots of the order books
  * @param query {@code history.query-timeout}, {@code -memory}: limits of a query by REST
  * @param processes {@code history.query-processes}: queries by REST that run at a time
  * @param requests {@code history.max-requests}: calls per second of a user
- * @param acceptedGap {@code history.accept-gap}: the first output of a gap that the history may have, 0 for none
  */
 record HistoryOptions(
         HostPort address,
@@ -32,25 +29,28 @@ record HistoryOptions(
         Path folder,
         Duration flush,
         Duration retention,
-        SnapshotOptions snapshots,
         QueryLimits query,
         int processes,
-        int requests,
-        long acceptedGap) {
+        int requests) {
+    static final String EXCHANGE = "history.exchange";
+
     private static final int MAX_QUERY_ROWS = 10_000;
 
     /** Reads the options. Reports invalid values as faults of the settings. */
     static HistoryOptions from(Settings settings) {
         Path folder = settings.path("history.folder", Path.of("data", "history"));
+        boolean trading = MarketOptions.from(settings).trading();
+        boolean exchange = settings.flag(EXCHANGE, trading);
+        if (exchange && !trading) {
+            settings.fault(EXCHANGE, "'true' is not allowed with trading.enabled=false, because there is no exchange");
+        }
         return new HistoryOptions(
                 settings.listener("history.host", "history.port", 8_094),
                 SessionSource.Options.from(settings),
-                settings.flag("history.exchange", MarketOptions.from(settings).trading()),
+                exchange && trading,
                 folder,
                 settings.duration("history.flush", "1m", "1s", "1h"),
                 settings.duration("history.retention", "365d", "1d", "36500d"),
-                SnapshotOptions.from(
-                        settings, "history", settings.path("history.snapshot-folder", folder.resolve("snapshots"))),
                 new QueryLimits(
                         // Web and the clients wait 30 s for an answer.
                         settings.duration("history.query-timeout", "10s", "1s", "25s"),
@@ -58,7 +58,6 @@ record HistoryOptions(
                         1,
                         MAX_QUERY_ROWS),
                 settings.integer("history.query-processes", 3, 2, 64),
-                ReadAdmission.maxRequests(settings, HistoryServer.GROUP),
-                settings.number("history.accept-gap", 0, 0, Long.MAX_VALUE));
+                ReadAdmission.maxRequests(settings, HistoryServer.GROUP));
     }
 }

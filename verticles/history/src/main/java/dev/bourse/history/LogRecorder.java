@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <p>Without logs, the analysis begins again at each start. Then all batches come from the event bus, and ticks from
  * before the start are left out if the history has them.
  */
-final class LogRecorder {
+final class LogRecorder implements HistoryRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecorder.class);
     private static final long INTERVAL_MILLIS = 250;
 
@@ -114,7 +114,8 @@ final class LogRecorder {
     }
 
     /** Starts to read. */
-    void start() {
+    @Override
+    public void start() {
         if (Arrays.stream(positions).anyMatch(LogPosition::repeats)) {
             // Loads the current day in advance, because most ticks belong to it and the query is slow.
             context.runOnContext(now -> recorded.has(node.clock().millis()));
@@ -139,7 +140,8 @@ final class LogRecorder {
     }
 
     /** Writes what was read and closes the table. */
-    Future<Void> stop() {
+    @Override
+    public Future<Void> stop() {
         stopped = true;
         return ended.future();
     }

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /** Caches the answer to a query for some seconds, because programs often repeat it. Used on one context. */
-final class RecentAnswers<Q, A> {
+public final class RecentAnswers<Q, A> {
     /** Rows of all answers together. A candle takes about a kilobyte, and anybody can ask for thousands. */
     static final int MAX_ROWS = 50_000;
 
@@ -28,13 +28,13 @@ final class RecentAnswers<Q, A> {
     private record Answer<A>(long millis, Future<A> value, int rows) {}
 
     /** @param rows counts the rows of an answer */
-    RecentAnswers(Clock clock, ToIntFunction<A> rows) {
+    public RecentAnswers(Clock clock, ToIntFunction<A> rows) {
         this.clock = clock;
         this.rows = rows;
     }
 
     /** The cached answer to a query. The query runs if there is no recent answer, or if the last one failed. */
-    Future<A> get(Q query, Supplier<Future<A>> ask) {
+    public Future<A> get(Q query, Supplier<Future<A>> ask) {
         Answer<A> known = answers.get(query);
         long now = clock.monotonicMillis();
         if (known == null || known.value().failed() || Math.abs(now - known.millis()) > VALID_MILLIS) {

@@ -1,7 +1,5 @@
 package dev.bourse.history;
 
-import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.ParquetFiles;
@@ -10,17 +8,16 @@ import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The recorders of all tables. Only one process can record to a folder. */
 final class Recorders {
@@ -28,8 +25,7 @@ final class Recorders {
     private final HistoryOptions options;
     private final HistoryFolder history;
     private final ParquetFiles files;
-    private final List<LogRecorder> logs = new ArrayList<>();
-    private volatile Optional<MarketRecorder> market = Optional.empty();
+    private final List<HistoryRecorder> recorders = new ArrayList<>();
     private Optional<FolderLock> lock = Optional.empty();
 
     Recorders(Node node, HistoryOptions options, HistoryFolder history, ParquetFiles files) {
@@ -45,26 +41,12 @@ final class Recorders {
      * @param created see {@link #logsCreated}
      * @throws StartFailure if another process records to the folder
      */
-    void open(Supplier<FollowedOutputs.Source> exchange, long created) throws IOException {
+    void open(long created) throws IOException {
         try {
             lock = Optional.of(FolderLock.acquire(PrivateFiles.folder(history.path())));
         } catch (FolderLock.InUse used) {
             throw new StartFailure(
                     "history.folder: " + used.getMessage() + ". Stop it, or use another directory", used);
-        }
-        if (options.exchange()) {
-            FollowedOutputs.Source outputs = exchange.get();
-            MarketRecorder recorder = new MarketRecorder(
-                    outputs,
-                    new ModelSnapshots(MarketRecorder.NAME, options.snapshots(), outputs.runtime()),
-                    writer(HistoryTable.TRADES),
-                    writer(HistoryTable.AMENDMENTS),
-                    writer(HistoryTable.BOOKS),
-                    new FolderCorrections(),
-                    options.acceptedGap(),
-                    node.clock());
-            recorder.measure(node.telemetry());
-            market = Optional.of(recorder);
         }
         Counter lost = node.telemetry()
                 .counter("history.batches.lost", "Batches that the signal pipeline dropped before they were recorded");
@@ -73,31 +55,20 @@ final class Recorders {
         record(Stage.SIGNALS, node.logs().signals(), HistoryTable.SIGNALS, lost, created);
     }
 
-    /** The time in microseconds up to which the trades of the exchange are recorded. */
-    long tradesUntil() {
-        return market.map(MarketRecorder::recordedUntil).orElse(0L);
-    }
-
-    /** The first output that the history would read again after a restart. Safe for all threads. */
-    long firstNeededOutput() {
-        return market.map(MarketRecorder::firstNeededOutput).orElse(options.exchange() ? 0 : Long.MAX_VALUE);
+    /** Adds the recorder of an exchange, after {@link #open}. Blocks. */
+    void add(TradeSource source, Settings settings, HistoryDatabase database) {
+        recorders.add(source.open(
+                node, settings, new TradeSource.Storage(history, files, this::writer, database, options.query())));
     }
 
     /** Starts to record. */
     void start() {
-        market.ifPresent(MarketRecorder::start);
-        logs.forEach(LogRecorder::start);
+        recorders.forEach(HistoryRecorder::start);
     }
 
     /** Writes what was received and closes the files. */
     Future<Void> stop() {
-        List<Future<Void>> ended = new ArrayList<>();
-        logs.forEach(recorder -> ended.add(recorder.stop()));
-        ended.add(node.vertx().executeBlocking(() -> {
-            market.ifPresent(MarketRecorder::close);
-            return null;
-        }));
-        return Future.join(ended)
+        return Future.join(recorders.stream().map(HistoryRecorder::stop).toList())
                 .<Void>mapEmpty()
                 .eventually(() -> node.vertx().executeBlocking(() -> {
                     if (lock.isPresent()) {
@@ -125,23 +96,7 @@ final class Recorders {
                         recorder::lag,
                         "table",
                         table.wireName());
-        logs.add(recorder);
-    }
-
-    private final class FolderCorrections implements MarketRecorder.Corrections {
-        @Override
-        public void setAside(HistoryTable table, long fork, int timeline) throws IOException {
-            try {
-                files.setAside(table, fork, history.abandoned(timeline, fork));
-            } catch (SQLException failure) {
-                throw new IOException(failure.getMessage(), failure);
-            }
-        }
-
-        @Override
-        public void noteGap(long first, long last) throws IOException {
-            history.noteGap(first, last);
-        }
+        recorders.add(recorder);
     }
 
     private TableRecorder writer(HistoryTable table) {

@@ -55,17 +55,17 @@ public final class TableRecorder implements Closeable {
     }
 
     /** The position of the source after the last row. */
-    String position() {
+    public String position() {
         return journal.position();
     }
 
     /** Whether a write may succeed now. False for a second after a failure. */
-    boolean isReady() {
+    public boolean isReady() {
         return nanoTime.getAsLong() - retryAt >= 0;
     }
 
     /** Appends all rows and clears them. After a failure, they remain, and the file is as before. */
-    void write(RowBuilder added, String position) throws IOException {
+    public void write(RowBuilder added, String position) throws IOException {
         try {
             journal.append(added.lines(), position);
             rows.add(added.rows());
@@ -78,22 +78,23 @@ public final class TableRecorder implements Closeable {
         }
     }
 
-    HistoryTable table() {
+    /** The table that is written. */
+    public HistoryTable table() {
         return table;
     }
 
     /** Begins a new file now, so that all rows so far can be converted. */
-    void roll() throws IOException {
+    public void roll() throws IOException {
         journal.roll();
     }
 
     /** Whether a new file should begin. */
-    boolean isDue() {
+    public boolean isDue() {
         return nanoTime.getAsLong() - flushedAt >= flushNanos || journal.isFull();
     }
 
     /** Begins a new file if it is time. */
-    void flush() {
+    public void flush() {
         if (!isDue()) {
             return;
         }

@@ -4,28 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.follow.RestorableExchange;
-import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.exchange.output.NumberedOutputConsumer;
-import dev.bourse.exchange.protocol.ExecutedDecoder;
-import dev.bourse.exchange.protocol.Liquidity;
-import dev.bourse.exchange.protocol.OutputListener;
-import dev.bourse.exchange.protocol.Side;
-import dev.bourse.exchange.simulation.RandomOptions;
-import dev.bourse.exchange.simulation.SimulatedSession;
-import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.files.library.DuckDb;
 import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
-import dev.bourse.history.record.OutputPosition;
 import dev.bourse.history.storage.HistoryFolder;
-import dev.bourse.history.storage.Journal;
-import dev.bourse.history.table.HistoryTable;
 import dev.bourse.market.bar.BarSize;
-import dev.bourse.market.bar.Period;
-import dev.bourse.market.candle.Candle;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.BatchCodec;
@@ -33,16 +16,13 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.bus.BarRequest;
-import dev.bourse.platform.bus.CandleJson;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.TestSessions;
 import dev.bourse.platform.log.LogEntry;
-import dev.bourse.platform.time.Clock;
 import dev.bourse.platform.time.Polling;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -55,9 +35,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,11 +42,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,7 +53,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The history of an exchange and an analysis")
+@DisplayName("The history of a signal service")
 class HistoryIT {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(5), 256, 1, 100_000);
     private static final long TIME = 1_766_400_000_000L;
@@ -86,88 +61,14 @@ class HistoryIT {
     @TempDir
     private Path folder;
 
-    private final List<byte[]> outputs = new ArrayList<>();
-    private final List<String> trades = new ArrayList<>();
-    private volatile int available;
     private @Nullable TestNode started;
     private HistoryDatabase database;
     private TestSessions sessions = TestSessions.standingStill();
     private long batches;
     private long sequence;
 
-    /** The outputs that the test has made available. */
-    private final class Recorded implements FollowedOutputs {
-        private long next;
-
-        Recorded(long from) {
-            next = from;
-        }
-
-        @Override
-        public int poll(NumberedOutputConsumer consumer) {
-            int read = 0;
-            while (read < 100 && next <= available) {
-                byte[] output = outputs.get((int) next - 1);
-                consumer.onOutput(next++, new UnsafeBuffer(output), 0, output.length);
-                read++;
-            }
-            return read;
-        }
-
-        @Override
-        public long time() {
-            return Clock.SYSTEM.millis() * 1_000;
-        }
-
-        @Override
-        public String state() {
-            return "reading a recorded session";
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    /** Notes each match once, by its resting order, or by the seller in an auction. */
-    private final class Matches implements OutputListener {
-        private long number;
-
-        @Override
-        public long number() {
-            return number;
-        }
-
-        @Override
-        public void onHeader(long of, long timeMicros) {
-            number = of;
-        }
-
-        @Override
-        public void onExecuted(ExecutedDecoder event) {
-            boolean auctioned = event.liquidity() == Liquidity.AUCTION && event.side() == Side.SELL;
-            if (event.liquidity() == Liquidity.MAKER || auctioned) {
-                trades.add(number + "," + event.matchId());
-            }
-        }
-    }
-
     @BeforeEach
-    void trade() {
-        ExchangeCore core = new ExchangeCore(64);
-        OutputDecoder matches = new OutputDecoder(new Matches());
-        SimulatedSession session = new SimulatedSession(new SimulatedSession.Settings(5, 3, 40, 100, false));
-        RandomOptions options = new RandomOptions(new UnsafeBuffer(session.buffer()));
-        SplittableRandom random = new SplittableRandom(5);
-        for (int left = 1_000; left > 0; left -= session.isSettingUp() ? 0 : 1) {
-            int length = options.add(session.next(), random);
-            core.apply(session.buffer(), 0, length, core.commandNumber() * 1_000, (buffer, offset, size) -> {
-                session.onOutput(buffer, offset, size);
-                matches.decode(buffer, offset);
-                byte[] copy = new byte[size];
-                buffer.getBytes(offset, copy);
-                outputs.add(copy);
-            });
-        }
+    void begin() {
         started = TestNode.stored(folder.resolve("analysis"));
         database = new HistoryDatabase(new HistoryFolder(history()));
     }
@@ -183,25 +84,19 @@ class HistoryIT {
     }
 
     private HistoryGroup start() {
-        return start(Recorded::new, 0);
-    }
-
-    private HistoryGroup start(FollowedOutputs.Source exchange, long acceptedGap) {
         // The history tells clusters apart by the time at which it first saw them.
         sessions = TestSessions.standingStill();
-        return start(
-                new HistoryGroup(settings -> exchange, Optional.of(sessions.local(Optional::empty)), Optional::empty),
-                acceptedGap);
+        return start(new HistoryGroup(Optional.of(sessions.local(Optional::empty))));
     }
 
-    private HistoryGroup start(HistoryGroup group, long acceptedGap) {
+    private HistoryGroup start(HistoryGroup group) {
         Settings settings = Settings.of(Map.of(
                 "history.port",
                 "0",
                 "history.folder",
                 history().toString(),
-                "history.accept-gap",
-                String.valueOf(acceptedGap),
+                "trading.enabled",
+                "false",
                 "history.flush",
                 "1h",
                 "history.query-timeout",
@@ -272,45 +167,28 @@ class HistoryIT {
         start().stop().await();
         assertThat(mark).exists();
 
-        start(new HistoryGroup(settings -> Recorded::new, Optional.empty(), Optional::empty), 0)
-                .stop()
-                .await();
+        start(new HistoryGroup()).stop().await();
         assertThat(mark).doesNotExist();
     }
 
     @Test
-    @DisplayName("has every trade and tick once, although it was stopped in between")
+    @DisplayName("has every tick once, although it was stopped in between")
     void noGapAndNoDouble() {
         Instrument instrument = list();
-        available = outputs.size() / 2;
         tick(instrument);
         HistoryGroup first = start();
         await().pollInterval(Polling.SLOW)
                 .until(() -> query("SELECT sequence FROM ticks ORDER BY sequence"), equalTo(List.of("1", "2")));
         first.stop().mapEmpty().await();
-        available = outputs.size();
         tick(instrument);
 
         HistoryGroup second = start();
         tick(instrument);
 
         await().pollInterval(Polling.SLOW)
-                .until(() -> query("SELECT number, match FROM trades ORDER BY number"), equalTo(trades));
-        await().pollInterval(Polling.SLOW)
                 .until(
                         () -> query("SELECT sequence FROM ticks ORDER BY sequence"),
                         equalTo(List.of("1", "2", "3", "4", "5", "6")));
-        assertThat(trades).hasSizeGreaterThan(100);
-        String symbol = query("SELECT min(symbol) FROM trades").getFirst();
-        JsonObject firstHour = new TradeCandleRequest(symbol, Period.HOUR, 0, 1, 1).json();
-        Candle hour = node().node()
-                .vertx()
-                .eventBus()
-                .<JsonArray>request(TradeCandleRequest.ADDRESS, firstHour)
-                .map(answer -> CandleJson.decode(answer.body().getJsonArray(0)))
-                .await();
-        assertThat(query("SELECT count(*), sum(quantity_lots) FROM trades WHERE symbol = '" + symbol + "'"))
-                .containsExactly(hour.trades() + "," + hour.volume());
         JsonObject request = BarRequest.of(instrument, BarSize.parse("1h"), 1_766_500_000_000L, 10)
                 .json();
         JsonObject candles = node().node()
@@ -327,54 +205,6 @@ class HistoryIT {
                     "vwap":"1.016667"}
                     """));
         second.stop().mapEmpty().await();
-    }
-
-    @Test
-    @DisplayName("sets the trades of an abandoned branch aside, takes old ones from the archive, and notes a gap")
-    void restoredExchange() throws IOException {
-        RestorableExchange exchange = new RestorableExchange(1).trade(200).purge();
-        long fork = exchange.trade(100).size();
-        int lost = -exchange.trades().size() + exchange.trade(200).trades().size();
-        HistoryGroup running = start(exchange, 0);
-        awaitTrades(exchange.trades());
-
-        awaitTrades(exchange.restore(fork).trade(400).trades());
-        await().until(() -> running.firstNeededOutput() > exchange.trades().getLast() - 1);
-        running.stop().await();
-        assertThat(query("SELECT count(*) - count(DISTINCT number) FROM books")).containsExactly("0");
-        try (Connection duck = DuckDb.open(64, 1);
-                ResultSet aside = duck.createStatement()
-                        .executeQuery("SELECT count(*) FROM '" + history() + "/abandoned/timeline-1-after-" + fork
-                                + "/trades/*/*.parquet'")) {
-            assertThat(aside.next() ? aside.getInt(1) : -1).isEqualTo(lost).isPositive();
-        } catch (SQLException unreadable) {
-            throw new IOException(unreadable);
-        }
-
-        HistoryGroup restarted = start(exchange.trade(100).purge().trade(100), 0);
-        awaitTrades(exchange.trades());
-        restarted.stop().await();
-
-        long first = OutputPosition.parse(position(HistoryTable.TRADES)).number() + 1;
-        long last = exchange.archive(false).trade(100).purge().size();
-        HistoryGroup accepting = start(exchange.trade(100), first);
-        awaitTrades(exchange.trades().stream()
-                .filter(output -> output < first || output > last)
-                .toList());
-        accepting.stop().await();
-        assertThat(history().resolve("gaps").resolve(first + "-" + last)).exists();
-    }
-
-    private String position(HistoryTable table) throws IOException {
-        try (Journal journal = Journal.open(new HistoryFolder(history()), table)) {
-            return journal.position();
-        }
-    }
-
-    private void awaitTrades(List<Long> outputs) {
-        await().until(
-                        () -> query("SELECT number FROM trades ORDER BY number"),
-                        equalTo(outputs.stream().map(String::valueOf).toList()));
     }
 
     @Test
@@ -436,13 +266,14 @@ class HistoryIT {
     @Test
     @DisplayName("answers queries, and explains what is wrong with others")
     void queriesByRest() throws Exception {
-        available = outputs.size();
+        Instrument instrument = list();
+        tick(instrument);
+        tick(instrument);
         HistoryGroup group = start();
-        await().pollInterval(Polling.SLOW)
-                .until(() -> query("SELECT count(*) FROM trades"), equalTo(List.of("" + trades.size())));
+        await().pollInterval(Polling.SLOW).until(() -> query("SELECT count(*) FROM ticks"), equalTo(List.of("4")));
         String token = "Bearer " + sessions.token(Role.OPERATOR, "session");
         String good = new JsonObject()
-                .put("sql", "SELECT number, price FROM trades ORDER BY number")
+                .put("sql", "SELECT sequence, price FROM ticks ORDER BY sequence")
                 .put("limit", 2)
                 .encode();
 

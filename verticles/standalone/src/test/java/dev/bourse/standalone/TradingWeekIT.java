@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
+import dev.bourse.adapter.history.record.RecordedMarket;
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.core.ExchangeCore;
@@ -26,7 +27,6 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Position;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Valuation;
-import dev.bourse.history.record.RecordedMarket;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.InstrumentMarket;

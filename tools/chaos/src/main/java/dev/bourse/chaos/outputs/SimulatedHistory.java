@@ -1,9 +1,9 @@
 package dev.bourse.chaos.outputs;
 
+import dev.bourse.adapter.history.MarketRecorder;
+import dev.bourse.adapter.history.record.RecordedMarket;
 import dev.bourse.cli.site.Site;
-import dev.bourse.history.MarketRecorder;
 import dev.bourse.history.TableRecorder;
-import dev.bourse.history.record.RecordedMarket;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;

@@ -61,12 +61,23 @@ final class ArchitectureRules {
             "marketdata",
             "reporting",
             "history",
+            "adapter.data",
+            "adapter.history",
             "fix",
             "dialect");
 
     /** The groups that send commands to the exchange or read its outputs. They may depend on its client. */
     private static final Set<String> CLIENTS =
-            Set.of("data", "gateway", "marketdata", "reporting", "history", "fix", "dialect");
+            Set.of("adapter.data", "adapter.history", "gateway", "marketdata", "reporting", "fix", "dialect");
+
+    private static final String[] SIGNAL_SERVICE = {
+        "data..", "state..", "classification..", "web..", "history..", "admin.."
+    };
+    private static final String[] EXCHANGE = {
+        "exchange..", "gateway..", "fix..", "marketdata..", "reporting..", "adapter..", "client.."
+    };
+    /** Each dialect has its own rule, {@link #nothingDependsOnDialect}. */
+    private static final String[] SANDBOX = {"sandbox..", "simulator..", "dialect.."};
 
     /**
      * The packages of the exchange's module core. {@link #EXCHANGE_CLIENT} has those of its client. All others belong
@@ -358,6 +369,10 @@ final class ArchitectureRules {
             allowed.addAll(
                     List.of(root + ".marketdata.market", root + ".marketdata.trade", root + ".marketdata.candle"));
         }
+        if (group.startsWith("adapter.")) {
+            // The group that it extends.
+            allowed.add(root + group.substring(group.indexOf('.')) + "..");
+        }
         if (CLIENTS.contains(group)) {
             allowed.addAll(exchange(EXCHANGE_CORE));
             allowed.addAll(exchange(EXCHANGE_CLIENT));
@@ -399,12 +414,34 @@ final class ArchitectureRules {
                 .because("a new dialect must change nothing outside its folder");
     }
 
+    ArchRule signalServiceUsesNoExchange() {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(packages(SIGNAL_SERVICE))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(packages(EXCHANGE))
+                        .or(resideInAnyPackage(packages(SANDBOX)))
+                        .or(resideInAPackage("io.aeron..")))
+                .because("the signal service runs without an exchange");
+    }
+
+    ArchRule exchangeUsesNoSandbox() {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(packages(EXCHANGE))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(packages(SANDBOX))
+                .because("the sandbox builds on the exchange, and not the reverse");
+    }
+
     ArchRule sandboxStandsAlone() {
         List<String> modules = new ArrayList<>(exchange(EXCHANGE_CORE));
         modules.addAll(exchange(EXCHANGE_CLIENT));
         DescribedPredicate<JavaClass> node =
                 resideInAPackage(root + ".exchange..").and(not(resideInAnyPackage(modules.toArray(String[]::new))));
-        String[] absent = packages("standalone..", "cli..", "reporting..", "history..", "servers..", "database..");
+        String[] absent = packages(
+                "standalone..", "cli..", "reporting..", "history..", "adapter.history..", "servers..", "database..");
         return noClasses()
                 .that()
                 .resideInAnyPackage(packages("sandbox..", "crashtest..", "simulator..", "dialect.."))

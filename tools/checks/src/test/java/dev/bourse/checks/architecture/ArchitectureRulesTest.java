@@ -130,6 +130,12 @@ class ArchitectureRulesTest {
     }
 
     @Test
+    void aProductThatDependsOnALaterOneIsFound() {
+        assertThat(offenders(rules.signalServiceUsesNoExchange())).containsExactly("ExchangeUser");
+        assertThat(offenders(rules.exchangeUsesNoSandbox())).containsExactly("SandboxUser");
+    }
+
+    @Test
     void aSandboxThatNeedsANodeIsFound() {
         assertThat(offenders(rules.sandboxStandsAlone())).containsExactly("NodeStarter");
     }

@@ -349,6 +349,16 @@ class ArchitectureTest {
     }
 
     @Test
+    void theSignalServiceUsesNothingOfTheExchange() {
+        rules.signalServiceUsesNoExchange().check(CLASSES);
+    }
+
+    @Test
+    void theExchangeUsesNothingOfTheSandbox() {
+        rules.exchangeUsesNoSandbox().check(CLASSES);
+    }
+
+    @Test
     void theSandboxStandsAlone() {
         rules.sandboxStandsAlone().check(CLASSES);
     }

@@ -72,6 +72,8 @@ final class Packages {
             "platform.redis",
             "platform.telemetry",
             "platform.time",
+            "adapter.data",
+            "adapter.history",
             "data",
             "data.feed",
             "data.universe",

@@ -1,11 +1,11 @@
 package dev.bourse.cli.inspect;
 
+import dev.bourse.adapter.data.ExchangeFeed;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.cli.backup.Backup;
 import dev.bourse.cli.backup.PointInTimeOption;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.data.DataGroup;
-import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.exchange.archive.ArchivedExchange;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;

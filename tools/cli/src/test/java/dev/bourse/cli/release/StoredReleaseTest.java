@@ -3,6 +3,7 @@ package dev.bourse.cli.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.adapter.history.record.RecordedMarket;
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.schema.CoreSchema;
@@ -10,7 +11,6 @@ import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.history.record.RecordedMarket;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchHeader;

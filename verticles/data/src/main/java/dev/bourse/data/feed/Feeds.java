@@ -22,6 +22,9 @@ public final class Feeds {
     /** The name of the feed that generates ticks, which is the default. */
     public static final String GENERATOR = "generator";
 
+    /** The name of the feed that the exchange's adapter installs. */
+    public static final String EXCHANGE = "exchange";
+
     private Feeds() {}
 
     /**
@@ -40,7 +43,12 @@ public final class Feeds {
         List<Feed> chosen = new ArrayList<>();
         for (String name : names(settings.text(SETTING, own.map(Feed::name).orElse(GENERATOR)))) {
             Feed feed = known.get(venueOf(name).orElse(name));
-            if (feed == null) {
+            if (feed == null && name.equals(EXCHANGE)) {
+                settings.fault(
+                        SETTING,
+                        "is 'exchange', but this jar cannot read an exchange."
+                                + " Run the bourse-exchange-data fat jar instead");
+            } else if (feed == null) {
                 settings.fault(
                         SETTING, "must be one of " + known.keySet() + " or the path of a file, but is '" + name + "'");
             } else if (real && feed.name().equals(GENERATOR)) {

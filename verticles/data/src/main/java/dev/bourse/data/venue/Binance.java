@@ -5,7 +5,6 @@ import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Numbered;
 import dev.bourse.data.venue.VenueEvent.Trade;
 import dev.bourse.files.format.JsonValue;
-import io.aeron.Subscription;
 import io.vertx.redis.client.Request;
 import java.time.Duration;
 import java.util.List;

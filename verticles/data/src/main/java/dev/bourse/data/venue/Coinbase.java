@@ -6,7 +6,6 @@ import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Trade;
 import dev.bourse.data.venue.VenueEvent.Unchecked;
 import dev.bourse.files.format.JsonValue;
-import io.aeron.Subscription;
 import io.vertx.redis.client.Request;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -6,7 +6,6 @@ import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Trade;
 import dev.bourse.files.format.JsonValue;
 import dev.bourse.market.instrument.Decimals;
-import io.aeron.Subscription;
 import io.vertx.redis.client.Request;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs one feed on a real node and stores its ticks as {@code SYMBOL time price size}. */
-final class FeedRun {
+public final class FeedRun {
     private final TestNode test;
     private final InstrumentRegistry registry;
     private final Node node;
@@ -43,7 +43,7 @@ final class FeedRun {
     }
 
     /** Also gives the feed another clock. */
-    FeedRun(TestNode test, InstrumentRegistry registry, Clock clock) {
+    public FeedRun(TestNode test, InstrumentRegistry registry, Clock clock) {
         Node real = test.node();
         this.node = new Node(
                 real.name(),
@@ -62,7 +62,7 @@ final class FeedRun {
     }
 
     /** The running feed. */
-    Feed feed() {
+    public Feed feed() {
         return feed;
     }
 
@@ -70,12 +70,12 @@ final class FeedRun {
         return instruments;
     }
 
-    List<String> ticks() {
+    public List<String> ticks() {
         return ticks;
     }
 
     /** Whether there is room for ticks. */
-    AtomicBoolean room() {
+    public AtomicBoolean room() {
         return room;
     }
 
@@ -105,7 +105,7 @@ final class FeedRun {
         return http.port();
     }
 
-    void start(Feed started, Map<String, String> values, boolean adding) {
+    public void start(Feed started, Map<String, String> values, boolean adding) {
         feed = started;
         instruments = instruments(adding);
         Settings settings = Settings.of(values);
@@ -116,12 +116,12 @@ final class FeedRun {
                 .await();
     }
 
-    void stop() {
+    public void stop() {
         onContext(() -> feed.stop()).await();
     }
 
     /** Signals to the feed that there is room. */
-    void resume() {
+    public void resume() {
         context.runOnContext(run -> feed.resume());
     }
 
@@ -134,7 +134,7 @@ final class FeedRun {
     }
 
     /** Calls the feed on its context. */
-    <T> Future<T> onContext(Supplier<Future<T>> action) {
+    public <T> Future<T> onContext(Supplier<Future<T>> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(run -> action.get().onComplete(promise));
         return promise.future();

@@ -1,4 +1,4 @@
-/** Converts exchange outputs, ticks and signals into history rows, written as text with exact decimals. */
+/** Converts ticks and signals into history rows, written as text with exact decimals. */
 @NullMarked
 package dev.bourse.history.record;
 

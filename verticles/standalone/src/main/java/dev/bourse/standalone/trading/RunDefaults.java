@@ -1,6 +1,6 @@
 package dev.bourse.standalone.trading;
 
-import dev.bourse.data.feed.ExchangeFeed;
+import dev.bourse.adapter.data.ExchangeFeed;
 import dev.bourse.data.feed.Feeds;
 import dev.bourse.exchange.ExchangeGroup;
 import dev.bourse.platform.cluster.replay.LogFolder;

@@ -1,6 +1,7 @@
 package dev.bourse.standalone.trading;
 
-import dev.bourse.data.feed.ExchangeFeed;
+import dev.bourse.adapter.data.ExchangeFeed;
+import dev.bourse.adapter.history.ExchangeTradeSource;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.dialect.DialectGroup;
 import dev.bourse.exchange.ExchangeGroup;
@@ -66,7 +67,8 @@ public final class TradingGroup implements Group {
     private final MarketDataGroup marketData = MarketDataGroup.quiet(settings -> outputs(), gateway::ended);
     private final Optional<LocalGateway> local = Optional.of(
             new LocalGateway(gateway::ended, () -> gateway.endpoint().flatMap(GatewayEndpoint::origin)));
-    private final HistoryGroup history = new HistoryGroup(settings -> outputs(), local, this::analysedSimulation);
+    private final HistoryGroup history = new HistoryGroup(
+            Optional.of(new ExchangeTradeSource(settings -> outputs())), local, this::analysedSimulation);
     private final ReportingGroup reporting = new ReportingGroup(settings -> outputs(), local);
     private final Group services = new SimulatedServicesGroup(gateway::endpoint);
     private final ParticipantsGroup participants = new ParticipantsGroup(gateway);

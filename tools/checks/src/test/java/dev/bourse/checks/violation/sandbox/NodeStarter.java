@@ -2,4 +2,4 @@ package dev.bourse.checks.violation.sandbox;
 
 import dev.bourse.checks.violation.exchange.sequencer.NodePart;
 
-record NodeStarter(NodePart node) {}
+public record NodeStarter(NodePart node) {}

@@ -11,6 +11,8 @@ record FatJars(Workspace tree) {
             "classification",
             "web",
             "exchange",
+            "exchange-data",
+            "exchange-history",
             "gateway",
             "fix",
             "marketdata",
@@ -42,6 +44,7 @@ record FatJars(Workspace tree) {
         return switch (group) {
             case "exchange" -> "verticles/exchange/node";
             case "gateway", "fix", "marketdata", "reporting" -> "verticles/exchange/" + group;
+            case "exchange-data", "exchange-history" -> "verticles/" + group.replace('-', '/');
             default -> "verticles/" + group;
         };
     }

@@ -1,4 +1,4 @@
-package dev.bourse.data.feed;
+package dev.bourse.adapter.data;
 
 import java.util.concurrent.TimeUnit;
 

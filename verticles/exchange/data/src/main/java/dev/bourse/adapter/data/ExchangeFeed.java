@@ -1,8 +1,11 @@
-package dev.bourse.data.feed;
+package dev.bourse.adapter.data;
 
-import dev.bourse.data.exchange.ExchangeTick;
-import dev.bourse.data.exchange.ExchangeTrades;
-import dev.bourse.data.exchange.OutputCounters;
+import dev.bourse.adapter.data.trade.ExchangeTick;
+import dev.bourse.adapter.data.trade.ExchangeTrades;
+import dev.bourse.adapter.data.trade.OutputCounters;
+import dev.bourse.data.feed.Feed;
+import dev.bourse.data.feed.FeedContext;
+import dev.bourse.data.feed.Feeds;
 import dev.bourse.data.feed.TickIntake.Result;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.exchange.client.ConnectedOutputs;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExchangeFeed implements Feed {
     /** Name in {@code data.feed}. */
-    public static final String NAME = "exchange";
+    public static final String NAME = Feeds.EXCHANGE;
 
     /** Time to wait for further partitions, so that the reader rewinds only once for all of them. */
     private static final long GATHER_MILLIS = 100;

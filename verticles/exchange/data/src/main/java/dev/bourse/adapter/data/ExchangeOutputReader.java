@@ -1,7 +1,7 @@
-package dev.bourse.data.feed;
+package dev.bourse.adapter.data;
 
-import dev.bourse.data.exchange.ExchangeTick;
-import dev.bourse.data.exchange.ExchangeTrades;
+import dev.bourse.adapter.data.trade.ExchangeTick;
+import dev.bourse.adapter.data.trade.ExchangeTrades;
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.ModelStart;

@@ -1,4 +1,4 @@
-package dev.bourse.data.feed;
+package dev.bourse.adapter.data;
 
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.exchange.state.Timeline;

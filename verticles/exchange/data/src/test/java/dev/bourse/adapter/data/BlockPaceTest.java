@@ -1,4 +1,4 @@
-package dev.bourse.data.feed;
+package dev.bourse.adapter.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

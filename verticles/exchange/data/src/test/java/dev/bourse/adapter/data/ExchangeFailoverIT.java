@@ -1,9 +1,12 @@
-package dev.bourse.data;
+package dev.bourse.adapter.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
+import dev.bourse.data.DataGroup;
+import dev.bourse.data.LoggedTicks;
+import dev.bourse.data.TickCollector;
 import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.client.ExchangeAnswer;
 import dev.bourse.exchange.client.ExchangeClient;

@@ -1,10 +1,11 @@
-package dev.bourse.data.feed;
+package dev.bourse.adapter.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.data.exchange.RecordedSession;
+import dev.bourse.adapter.data.trade.RecordedSession;
+import dev.bourse.data.feed.FeedRun;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.exchange.follow.RestorableExchange;
 import dev.bourse.exchange.output.FollowedOutputs;

@@ -1,5 +1,7 @@
-package dev.bourse.history;
+package dev.bourse.adapter.history;
 
+import dev.bourse.adapter.history.record.OutputPosition;
+import dev.bourse.adapter.history.record.RecordedMarket;
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.ModelStart;
@@ -7,8 +9,7 @@ import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.exchange.state.Timelines;
-import dev.bourse.history.record.OutputPosition;
-import dev.bourse.history.record.RecordedMarket;
+import dev.bourse.history.TableRecorder;
 import dev.bourse.history.record.RowBuilder;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.platform.time.Clock;

@@ -1,8 +1,8 @@
-package dev.bourse.history;
+package dev.bourse.adapter.history;
 
+import dev.bourse.history.RecentAnswers;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
-import dev.bourse.history.query.TradeCandles;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.candle.Candle;
 import dev.bourse.platform.bus.CandleJson;

@@ -1,6 +1,8 @@
-package dev.bourse.history.query;
+package dev.bourse.adapter.history;
 
 import dev.bourse.exchange.state.Adjustment;
+import dev.bourse.history.query.HistoryDatabase;
+import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.bar.Split;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  * Computes candles from the exchange's trades. DuckDB sums up seconds or minutes, and the calendar joins them to longer
  * periods. Methods block. Safe for all threads.
  */
-public final class TradeCandles {
+final class TradeCandles {
     /** The search goes back one day first, then this many times as far with each step. */
     private static final int WIDENING = 8;
 
@@ -29,14 +31,14 @@ public final class TradeCandles {
     private final QueryLimits limits;
     private final TradingCalendar calendar;
 
-    public TradeCandles(HistoryDatabase database, QueryLimits limits, TradingCalendar calendar) {
+    TradeCandles(HistoryDatabase database, QueryLimits limits, TradingCalendar calendar) {
         this.database = database;
         this.limits = limits;
         this.calendar = calendar;
     }
 
     /** The candles of a request, oldest first. */
-    public List<Candle> find(TradeCandleRequest request) throws IOException {
+    List<Candle> find(TradeCandleRequest request) throws IOException {
         Period period = request.period();
         NavigableMap<Long, Candle> candles = new TreeMap<>();
         long until = period.endOf(calendar, period.startOf(calendar, request.to() - 1));

@@ -1,7 +1,9 @@
-package dev.bourse.history.query;
+package dev.bourse.adapter.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.history.query.HistoryDatabase;
+import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.record.RowBuilder;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.Journal;

@@ -123,7 +123,7 @@ class RecordedCommandsTest {
         String configured = System.getenv("BOURSE_DATA");
         Path data = configured != null
                 ? Path.of(configured)
-                : Path.of(System.getProperty("bourse.root", "../..")).resolve("../shared/data");
+                : Path.of(System.getProperty("bourse.root", "../../..")).resolve("../shared/data");
         return data.resolve("match");
     }
 

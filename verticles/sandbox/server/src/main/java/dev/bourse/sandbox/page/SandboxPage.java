@@ -1,8 +1,8 @@
 package dev.bourse.sandbox.page;
 
+import dev.bourse.adapter.data.ExchangeFeed;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
-import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Universe;

@@ -1,4 +1,4 @@
-package dev.bourse.data.exchange;
+package dev.bourse.adapter.data.trade;
 
 /**
  * A tick from a match on the exchange. See {@link dev.bourse.files.record.TickSink} for the units.

@@ -1,4 +1,4 @@
-package dev.bourse.data.exchange;
+package dev.bourse.adapter.data.trade;
 
 import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.ActionKind;

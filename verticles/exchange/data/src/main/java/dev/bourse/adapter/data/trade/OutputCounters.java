@@ -1,4 +1,4 @@
-package dev.bourse.data.exchange;
+package dev.bourse.adapter.data.trade;
 
 import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordCounters;

@@ -1,4 +1,4 @@
-package dev.bourse.data.exchange;
+package dev.bourse.adapter.data.trade;
 
 import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.Decimals;

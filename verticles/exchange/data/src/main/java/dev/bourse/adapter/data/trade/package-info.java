@@ -2,6 +2,6 @@
  * Converts the exchange's outputs into ticks, one per match. It also reads the listed instruments from those outputs.
  */
 @NullMarked
-package dev.bourse.data.exchange;
+package dev.bourse.adapter.data.trade;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.bourse.data.exchange;
+package dev.bourse.adapter.data.trade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

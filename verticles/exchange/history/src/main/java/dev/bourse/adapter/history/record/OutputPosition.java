@@ -1,4 +1,4 @@
-package dev.bourse.history.record;
+package dev.bourse.adapter.history.record;
 
 import dev.bourse.exchange.state.Timelines;
 

@@ -1,9 +1,10 @@
-package dev.bourse.history.record;
+package dev.bourse.adapter.history.record;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.book.MarketBook;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.state.CorporateAction;
+import dev.bourse.history.record.RowBuilder;
 import dev.bourse.market.snapshot.Snapshot;
 
 /** The order book of an instrument, and its best prices after the last output. */

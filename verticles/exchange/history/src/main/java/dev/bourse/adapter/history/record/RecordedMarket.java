@@ -1,4 +1,4 @@
-package dev.bourse.history.record;
+package dev.bourse.adapter.history.record;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.book.InstrumentDefinition.AssetDefinition;
@@ -27,6 +27,7 @@ import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
+import dev.bourse.history.record.RowBuilder;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.HashMap;
 import java.util.Map;
