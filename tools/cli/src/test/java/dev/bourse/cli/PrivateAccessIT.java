@@ -74,7 +74,7 @@ class PrivateAccessIT {
         operator = stranger.operator(folder.resolve(".bourse/gateway"));
         trade("14:30", 105);
         await().pollInterval(Polling.SLOW)
-                .until(() -> operator.get("analysis/states/IBM").containsKey("last"));
+                .untilAsserted(() -> assertThat(operator.get("analysis/states/IBM").encode()).contains("\"105"));
     }
 
     @AfterAll

@@ -90,7 +90,7 @@ public final class WebGroup implements Group {
                     port = server.port();
                     address = "http://" + options.address().withPort(port) + "/";
                     LOG.info(
-                            "serving the web UI at {}, with {} access",
+                            "serving the web UI at {} with {} access",
                             address,
                             options.access().mode());
                 });
