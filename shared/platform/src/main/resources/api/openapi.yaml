@@ -6223,7 +6223,8 @@ components:
       properties:
         id: {type: string, maxLength: 32, description: 'The engine id: lowercase letters, digits and hyphens, starting with a letter'}
         scan: {type: string, maxLength: 500}
-        replace: {type: boolean, description: Whether to replace a different engine with this ID. Otherwise that is a conflict}
+        replace: {type: boolean, description: Whether to replace a different scan with this ID. Otherwise that is a conflict. Other kinds of engine cannot be replaced}
+        publishFormula: {type: boolean, description: Whether all users may see the formula and its inputs. The default is false}
       examples: [{id: oversold, scan: rsi_14_1d < 30 and turnover > 5M}]
     DeployedScan:
       type: object
@@ -7643,14 +7644,15 @@ components:
       examples: [{engines: [crossover, range, reversion]}]
     AnalysisEngine:
       type: object
-      required: [engine, version, status, details, classes]
+      required: [engine, version, status, details, classes, publishFormula]
       properties:
         engine: {type: string}
         version: {type: string}
         status: {type: string, enum: [loading, warming-up, running, failing, suspended]}
         details: {type: array, items: {type: string}, description: 'Errors and missing inputs, without exception messages or stack traces'}
         classes: {type: array, items: {$ref: '#/components/schemas/EngineClass'}}
-      examples: [{engine: trend, version: '1', status: running, details: [], classes: [{class: UP, neutral: false, symbols: [ACME]}]}]
+        publishFormula: {type: boolean, description: Whether all users may see this version's formula and inputs. True for built-in engines}
+      examples: [{engine: trend, version: '1', status: running, publishFormula: true, details: [], classes: [{class: UP, neutral: false, symbols: [ACME]}]}]
     EngineClass:
       type: object
       required: [class, neutral, symbols]

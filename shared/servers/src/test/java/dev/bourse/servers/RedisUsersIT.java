@@ -85,8 +85,8 @@ class RedisUsersIT {
         try (RedisDump writing = new RedisDump(RedisAddress.parse(server.url()))) {
             writing.load(folder);
             assertThat(writing.keys())
-                    .contains("configuration", "engine:stamps")
-                    .hasSize(RedisDump.check(folder) + 2);
+                    .contains("configuration", "engine:stamps", "scans")
+                    .hasSize(RedisDump.check(folder) + 3);
         }
 
         assertThat(admin.batch(reads).await()).hasToString(before);
@@ -110,7 +110,7 @@ class RedisUsersIT {
     @Test
     void onlyClassificationCanOfferEnginesForARefill(Vertx vertx) {
         for (String group : List.of("web", "state", "gateway", "backup")) {
-            assertDenied(vertx, group, List.of("RPUSH engines:copies:1 program"));
+            assertDenied(vertx, group, List.of("RPUSH engines:copies:1 program", "HSET scans cheap formula"));
         }
     }
 

@@ -53,6 +53,7 @@ final class AsyncEngines {
     private int staleOffers;
     private boolean ended;
     private boolean offered;
+    private List<EngineVersion> publishedFormulas = List.of();
     private boolean changing;
     private boolean comparing;
 
@@ -106,6 +107,7 @@ final class AsyncEngines {
      */
     void offer(EngineRollout.View view, boolean replaying, ClassificationCheckpointer checkpointer, Runnable changed) {
         offers = view.offers();
+        publishedFormulas = view.published();
         offered = true;
         staleOffers = Math.max(0, staleOffers - 1);
         if (!changing && !replaying) {
@@ -117,6 +119,13 @@ final class AsyncEngines {
                 change(market, checkpointer, changed);
             }
         }
+    }
+
+    /** Publishing a new version does not publish the one that is still running. */
+    boolean isPublished(EngineVersion version) {
+        return publishedFormulas.stream()
+                .anyMatch(other -> other.engine().equals(version.engine())
+                        && other.sha256().equals(version.sha256()));
     }
 
     private static long[] later(long[] one, long[] other) {

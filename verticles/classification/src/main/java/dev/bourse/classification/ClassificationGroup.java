@@ -102,6 +102,9 @@ public final class ClassificationGroup implements Group {
                     node.vertx(),
                     new ScanDeployments(
                             registry,
+                            () -> registryCopy
+                                    .filter(RegistryCopy::isAheadOfRedis)
+                                    .isPresent(),
                             factories,
                             options.layout(),
                             () -> companies,
@@ -116,7 +119,7 @@ public final class ClassificationGroup implements Group {
             EngineCalls.onServed(node.vertx(), owned::served);
             EngineServer server = new EngineServer(
                     node, owned.engines().monitor(), registryOptions.timeout(), registry, folder, payloads);
-            RegistryCopy.open(node.vertx(), address, redis, folder, node.telemetry())
+            RegistryCopy.open(node.vertx(), address, redis, folder, factories::knows, node.telemetry())
                     .onSuccess(copy -> registryCopy = Optional.of(copy))
                     .onSuccess(copy -> new EngineRollout(
                                     node, copy, server, options.layout(), registryOptions.shadow(), owned::offer)

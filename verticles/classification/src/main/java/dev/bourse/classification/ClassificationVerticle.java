@@ -323,7 +323,7 @@ final class ClassificationVerticle extends VerticleBase {
             if (!releasing && !stopped) {
                 List<EngineOffer> offers = barRequests.request(view.offers(), later.registry());
                 later.offer(
-                        new EngineRollout.View(offers, view.market()),
+                        new EngineRollout.View(offers, view.market(), view.published()),
                         deduplicator.isRepeated(classified + 1),
                         checkpointer,
                         this::drain);

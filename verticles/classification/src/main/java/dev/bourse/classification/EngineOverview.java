@@ -53,6 +53,7 @@ record EngineOverview(Node node, Engines engines, PartitionClassifiers classifie
                         describe(version.classes(), version.restingClass(), entry.classes())
                                 .engine(version.engine())
                                 .version(version.name())
+                                .publishFormula(later.isPublished(version))
                                 .status(
                                         later.registry()
                                                         .version(version.engine())
@@ -81,7 +82,8 @@ record EngineOverview(Node node, Engines engines, PartitionClassifiers classifie
                     engine.id(),
                     describe(engine.classes(), className(engine, engine.restingClass()), current)
                             .engine(engine.id())
-                            .version(engine.version()));
+                            .version(engine.version())
+                            .publishFormula(true));
         }
     }
 

@@ -64,8 +64,9 @@ final class EngineRollout {
      *
      * @param offers the engines of the registry
      * @param market the newest states of the other instruments that they need, by symbol
+     * @param published the versions whose formulas all users may see
      */
-    record View(List<EngineOffer> offers, Map<String, long[]> market) {}
+    record View(List<EngineOffer> offers, Map<String, long[]> market, List<EngineVersion> published) {}
 
     /**
      * @param layout the layout of the states
@@ -129,7 +130,12 @@ final class EngineRollout {
             known.values().forEach(entry -> symbols.addAll(entry.current().market()));
             market.refresh(symbols);
             partitions.accept(new View(
-                    known.values().stream().map(entry -> offer(entry.current())).toList(), market.states()));
+                    known.values().stream().map(entry -> offer(entry.current())).toList(),
+                    market.states(),
+                    known.values().stream()
+                            .filter(RegistryEntry::publishFormula)
+                            .map(RegistryEntry::current)
+                            .toList()));
         });
     }
 

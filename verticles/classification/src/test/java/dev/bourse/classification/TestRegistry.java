@@ -66,7 +66,7 @@ final class TestRegistry implements AutoCloseable {
         }
         EngineVersion version =
                 new EngineVersion(engine, text, PayloadFolder.sha256(file), bytes, List.of(), "", market, 0);
-        registry.put(version, offset -> Future.succeededFuture(chunk(start, offset, bytes)), 0, stored -> {})
+        registry.put(version, offset -> Future.succeededFuture(chunk(start, offset, bytes)), 0, false, stored -> {})
                 .await();
     }
 

@@ -23,12 +23,14 @@ import org.jspecify.annotations.Nullable;
  */
 public enum DurableHash {
     CONFIGURATION("configuration", "configuration", "configuration:reviews", CommandLog.Change.CONFIGURATION),
-    ENGINES("engines", "engine:stamps", "engines:copies", CommandLog.Change.PUT_ENGINE);
+    ENGINES("engines", "engine:stamps", "engines:copies", CommandLog.Change.PUT_ENGINE),
+    /** Scans that were deployed through the API. Classification writes them, so no content may break a reader. */
+    SCANS("scans", "scans", "engines:copies", CommandLog.Change.PUT_ENGINE);
 
     /** Defines a Lua function that stamps a change. The sign is -1 for a removal. A key's stamps always grow. */
     public static final String STAMP = """
         local function stamp(hash, key, now, sign)
-          local last = math.abs(tonumber(redis.call('HGET', hash, '@' .. key) or '0'))
+          local last = math.abs(tonumber(redis.call('HGET', hash, '@' .. key) or '0') or 0)
           redis.call('HSET', hash, '@' .. key, string.format('%d', sign * math.max(tonumber(now), last + 1)))
         end
         """;
@@ -140,7 +142,7 @@ public enum DurableHash {
     private Future<Boolean> commit(RedisLink redis, List<Request> writes, long version) {
         List<Request> transaction = new ArrayList<>(writes);
         transaction.addFirst(Request.cmd(Command.MULTI));
-        if (version > 0) {
+        if (this == CONFIGURATION && version > 0) {
             transaction.add(Request.cmd(Command.SET, VERSION, version));
         }
         transaction.add(Request.cmd(Command.EXEC));
@@ -191,8 +193,9 @@ public enum DurableHash {
         return new StampedValues(Math.max(version, stamped), number(fields, RESTORED), unstamped, values, stamps);
     }
 
-    private static long number(JsonObject fields, String field) {
-        return Long.parseLong(fields.getString(field, "0"));
+    private long number(JsonObject fields, String field) {
+        String number = fields.getString(field, "0");
+        return this == SCANS && !number.matches("-?\\d{1,18}") ? 0 : Long.parseLong(number);
     }
 
     @Override

@@ -35,7 +35,7 @@ public sealed interface SurveyQuery {
     record FixSessions(long after, int limit, boolean logOut) implements SurveyQuery {}
 
     /** Stores a scan as an engine. Only the process that classifies partition 0 does so. */
-    record DeployScan(String id, String scan, boolean replace) implements SurveyQuery {
+    record DeployScan(String id, String scan, boolean replace, boolean publishFormula) implements SurveyQuery {
 
         /** The stored version, or else the rejected field and the reason. Unused values are empty. */
         public record Answer(String version, String field, String detail) {

@@ -25,7 +25,7 @@ public final class ScanModel implements Model {
     /** The neutral class. */
     public static final String NO_MATCH = "NO_MATCH";
 
-    private static final List<String> CLASSES = List.of(NO_MATCH, "MATCH");
+    public static final List<String> CLASSES = List.of(NO_MATCH, "MATCH");
     private static final long FULL_STRENGTH = 10_000;
     private static final int INPUTS_IN_REASON = 5;
 
@@ -69,20 +69,25 @@ public final class ScanModel implements Model {
         return expression;
     }
 
-    /** The stored form of the scan. */
-    public byte[] payload() {
-        return (HEADER + text).getBytes(StandardCharsets.UTF_8);
+    /** The expression with normalized whitespace. */
+    public String formula() {
+        return text;
+    }
+
+    /** The stored form of a formula. Its header makes it load as a scan, whatever follows. */
+    public static byte[] payload(String formula) {
+        return (HEADER + formula).getBytes(StandardCharsets.UTF_8);
     }
 
     /** The start of the checksum, so that an edited scan gets its own scorecard. */
     public String version() {
-        return sha256().substring(0, 8);
+        return sha256(text).substring(0, 8);
     }
 
     /** The payload's checksum in hex. */
-    public String sha256() {
+    public static String sha256(String formula) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(payload()));
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(payload(formula)));
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);
         }

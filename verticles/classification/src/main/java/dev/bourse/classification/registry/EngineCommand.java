@@ -39,6 +39,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -101,12 +102,14 @@ public final class EngineCommand implements Runnable {
     void put(
             @Parameters(paramLabel = "ID", description = "The engine ID.") String id,
             @Parameters(paramLabel = "FILE", description = "The payload file, or a quoted scan expression.")
-                    String payload)
+                    String payload,
+            @Option(names = "--publish-formula", description = "Let all users see the formula and its inputs.")
+                    boolean publishFormula)
             throws IOException {
         EngineRegistry.requireValidId(id);
         Optional<String> scan = PayloadLoader.scanOf(payload);
         if (scan.isPresent()) {
-            storeScan(id, new ScanModel(scan.get(), () -> CompanyIndex.EMPTY));
+            storeScan(id, new ScanModel(scan.get(), () -> CompanyIndex.EMPTY), publishFormula);
             return;
         }
         Path file = Path.of(payload);
@@ -118,9 +121,9 @@ public final class EngineCommand implements Runnable {
         }
         try (Connection connection = connect()) {
             if (PythonModel.isSourceFile(file)) {
-                storeProgram(connection, id, file);
+                storeProgram(connection, id, file, publishFormula);
             } else {
-                store(connection, id, file);
+                store(connection, id, file, publishFormula);
             }
         }
     }
@@ -129,20 +132,20 @@ public final class EngineCommand implements Runnable {
      * The payload of a program includes the modules that it imports from its folder, so changing one of them gives a
      * new version.
      */
-    private void storeProgram(Connection connection, String id, Path file) throws IOException {
+    private void storeProgram(Connection connection, String id, Path file, boolean publishFormula) throws IOException {
         EngineLoader.fromClassPath().requireUnused(id);
         Path payload = Files.createTempFile("bourse-" + id, PayloadFolder.SUFFIX);
         try (PythonModel program = PythonModel.open(id, file, connection.python(), () -> {})) {
-            store(connection, id, Files.writeString(payload, program.bundle()));
+            store(connection, id, Files.writeString(payload, program.bundle()), publishFormula);
         } finally {
             Files.delete(payload);
         }
     }
 
-    private void storeScan(String id, ScanModel scan) {
+    private void storeScan(String id, ScanModel scan, boolean publishFormula) {
         EngineLoader.fromClassPath().requireUnused(id);
         try (Connection connection = connect()) {
-            printStored(join(connection.registry().put(id, scan, Clock.SYSTEM.millis()))
+            printStored(join(connection.registry().put(id, scan, Clock.SYSTEM.millis(), publishFormula))
                     .current());
         }
     }
@@ -151,7 +154,7 @@ public final class EngineCommand implements Runnable {
         out().println("Stored " + version + ". Run './bourse engine list' to check the rollout");
     }
 
-    private void store(Connection connection, String id, Path file) throws IOException {
+    private void store(Connection connection, String id, Path file, boolean publishFormula) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             EngineVersion version = read(id, file, connection.python());
             long[] percent = {0};
@@ -161,6 +164,7 @@ public final class EngineCommand implements Runnable {
                             version,
                             offset -> chunk(connection.vertx(), channel, offset),
                             Clock.SYSTEM.millis(),
+                            publishFormula,
                             stored -> {
                                 long now = 10 * (10 * stored / version.bytes());
                                 if (now > percent[0] && stored < version.bytes()) {
@@ -233,6 +237,7 @@ public final class EngineCommand implements Runnable {
                 throw unknown(id);
             }
             out().println("stored    " + Instant.ofEpochMilli(entry.time()));
+            out().println("formula   " + (entry.publishFormula() ? "published" : "not published"));
             print("current ", entry.current());
             entry.previous().ifPresent(previous -> print("previous", previous));
             out().println("status    "

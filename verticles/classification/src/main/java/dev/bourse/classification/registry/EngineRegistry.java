@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The engines in Redis. The hash {@code engines} has an entry for each engine. The payload of a version is a hash with
  * chunks of one megabyte. An upload writes the entry last, so readers see a version only if it is complete. An upload
- * that was cut short continues with the missing chunks, or is deleted by Redis after a day. Safe for all threads.
+ * that was cut short continues with the missing chunks, or is deleted by Redis after a day. Only the administrator can
+ * write these keys, so the API deploys a {@link StoredScan} instead. Safe for all threads.
  */
 public final class EngineRegistry {
     /** The size of a chunk. */
@@ -43,17 +44,23 @@ public final class EngineRegistry {
 
     private static final String ENGINES = "engines";
     private static final String STATUS = "engines:status";
+    private static final String SCANS = DurableHash.SCANS.toString();
+    private static final String PUT_SCAN = DurableHash.STAMP
+            + "stamp(KEYS[1], ARGV[1], ARGV[3], 1) redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])" + CommandLog.APPEND;
+    /** Part of a script whose last arguments are the time and the audit entry. */
+    private static final String REMOVE_SCAN =
+            "if redis.call('HDEL', 'scans', ARGV[1]) == 1 then stamp('scans', ARGV[1], ARGV[#ARGV - 1], -1) end ";
     /** Makes a complete payload the current version, and deletes the payloads in the remaining keys. */
     private static final String PUT = DurableHash.STAMP + CommandLog.APPEND
             + "stamp('engine:stamps', ARGV[1], ARGV[3], 1) " + "redis.call('HSET', KEYS[1], ARGV[1], ARGV[2]) "
-            + "redis.call('PERSIST', KEYS[2]) "
+            + "redis.call('PERSIST', KEYS[2]) " + REMOVE_SCAN
             + "for i = 3, #KEYS do redis.call('UNLINK', KEYS[i]) end";
 
     /** Begins with a deletion, because Redis then runs the whole script even if its memory is full. */
     private static final String REMOVE = DurableHash.STAMP + "redis.call('HDEL', KEYS[1], ARGV[1]) "
             + "stamp('engine:stamps', ARGV[1], ARGV[2], -1) "
             + CommandLog.APPEND
-            + "redis.call('HDEL', KEYS[2], ARGV[1]) "
+            + "redis.call('HDEL', KEYS[2], ARGV[1]) " + REMOVE_SCAN
             + "for i = 3, #KEYS do redis.call('UNLINK', KEYS[i]) end";
 
     private static final long PARTIAL_SECONDS = 86_400;
@@ -77,6 +84,13 @@ public final class EngineRegistry {
         Future<Void> write(Buffer chunk);
     }
 
+    /** An ID's entry in the hash {@code engines}, and the scan that is in effect instead. */
+    private record Stored(Optional<RegistryEntry> engine, Optional<StoredScan> scan) {
+        Optional<RegistryEntry> effective() {
+            return scan.map(StoredScan::entry).or(() -> engine);
+        }
+    }
+
     /** A registry behind this connection. */
     public EngineRegistry(Vertx vertx, RedisLink redis) {
         this.vertx = vertx;
@@ -93,6 +107,25 @@ public final class EngineRegistry {
 
     /** All engines by id. */
     public Future<Map<String, RegistryEntry>> list() {
+        return engines()
+                .compose(entries -> scans(entries).map(scans -> {
+                    scans.forEach((id, scan) -> entries.put(id, scan.entry()));
+                    return entries;
+                }));
+    }
+
+    private Future<Stored> find(String id) {
+        return engines()
+                .compose(entries -> scans(entries)
+                        .map(scans ->
+                                new Stored(Optional.ofNullable(entries.get(id)), Optional.ofNullable(scans.get(id)))));
+    }
+
+    private Future<Map<String, StoredScan>> scans(Map<String, RegistryEntry> engines) {
+        return DurableHash.SCANS.read(this::call).map(scans -> StoredScan.effective(scans, engines));
+    }
+
+    private Future<Map<String, RegistryEntry>> engines() {
         return call(Request.cmd(Command.HGETALL, ENGINES)).map(answer -> {
             Map<String, RegistryEntry> entries = new TreeMap<>();
             if (answer != null) {
@@ -105,11 +138,14 @@ public final class EngineRegistry {
         });
     }
 
-    /** Like {@link #list}, but fails if Redis has lost engines that a running process has. */
-    private Future<Map<String, RegistryEntry>> listForChange() {
-        return RETRY.call(vertx, EngineRegistry::isTemporary, () -> DurableHash.ENGINES.changeBlocker(vertx, redis))
-                .compose(blocker ->
-                        blocker.isPresent() ? Future.failedFuture(new IllegalStateException(blocker.get())) : list());
+    /** Fails if Redis has lost engines that a running process has. */
+    private Future<?> requireComplete() {
+        return Future.all(Stream.of(DurableHash.ENGINES, DurableHash.SCANS)
+                .map(hash -> RETRY.call(vertx, EngineRegistry::isTemporary, () -> hash.changeBlocker(vertx, redis))
+                        .compose(blocker -> blocker.isPresent()
+                                ? Future.failedFuture(new IllegalStateException(blocker.get()))
+                                : Future.succeededFuture()))
+                .toList());
     }
 
     /** The time of a change, which is later than the entry that it replaces even if clocks differ. */
@@ -157,64 +193,109 @@ public final class EngineRegistry {
      * @param time milliseconds since 1970
      * @param progress receives the number of stored bytes
      */
-    public Future<RegistryEntry> put(EngineVersion version, Source payload, long time, LongConsumer progress) {
-        return listForChange()
+    public Future<RegistryEntry> put(
+            EngineVersion version, Source payload, long time, boolean publishFormula, LongConsumer progress) {
+        return requireComplete()
+                .compose(complete -> engines())
                 .compose(entries -> upload(version, payload, 0, isUsed(entries, version), progress))
-                .compose(uploaded -> list())
-                .compose(entries -> reports()
-                        .compose(reports -> setCurrent(
-                                version,
-                                Optional.ofNullable(entries.get(version.engine())),
-                                reports.getOrDefault(version.engine(), ""),
-                                time)))
+                .compose(uploaded -> find(version.engine()))
+                .compose(before -> previous(version, before)
+                        .compose(previous -> keepPayload(previous, before)
+                                .compose(kept -> setCurrent(
+                                        new RegistryEntry(version, previous, time, publishFormula), before))))
                 .recover(failure -> abandon(version, failure));
     }
 
-    /** Stores a scan as an engine's new version. */
-    Future<RegistryEntry> put(String id, ScanModel scan, long time) {
-        Buffer payload = Buffer.buffer(scan.payload());
-        EngineVersion version = new EngineVersion(
-                id,
-                scan.version(),
-                scan.sha256(),
-                payload.length(),
-                scan.classes(),
-                ScanModel.NO_MATCH,
-                List.of(),
-                time);
-        return put(version, offset -> Future.succeededFuture(payload), time, stored -> {});
+    /** Stores a scan as the new version of any kind of engine. */
+    Future<RegistryEntry> put(String id, ScanModel scan, long time, boolean publishFormula) {
+        Buffer payload = Buffer.buffer(ScanModel.payload(scan.formula()));
+        return put(
+                StoredScan.version(id, scan.formula(), time),
+                offset -> Future.succeededFuture(payload),
+                time,
+                publishFormula,
+                stored -> {});
+    }
+
+    /**
+     * Stores a scan with the rights of classification. The gateway audits the request.
+     *
+     * @return false if the ID belongs to an engine that is not a scan
+     */
+    Future<Boolean> deploy(String id, ScanModel scan, long time, boolean publishFormula) {
+        return find(id).compose(before -> formula(before.engine.map(RegistryEntry::current))
+                .compose(replaces -> {
+                    if (before.engine.isPresent() && replaces.isEmpty()) {
+                        return Future.succeededFuture(false);
+                    }
+                    return previous(StoredScan.version(id, scan.formula(), time), before)
+                            .compose(this::formula)
+                            .compose(previous -> putScan(
+                                    new StoredScan(id, scan.formula(), previous, replaces, time, publishFormula), ""))
+                            .map(true);
+                }));
+    }
+
+    private Future<?> putScan(StoredScan scan, String audit) {
+        return run(PUT_SCAN, List.of(SCANS), scan.id(), scan.json().encode(), stamp(Optional.empty()), audit);
+    }
+
+    /** A version's formula, or an empty string if it is not a scan. */
+    private Future<String> formula(Optional<EngineVersion> version) {
+        return version.map(stored -> chunk(stored, "0").map(Buffer::toString))
+                .orElse(Future.succeededFuture(""))
+                .map(payload ->
+                        payload.startsWith(ScanModel.HEADER) ? payload.substring(ScanModel.HEADER.length()) : "");
     }
 
     /** Reloads the current version, which ends a suspension. Returns whether the engine exists. */
     public Future<Boolean> resume(String engine, long time) {
-        return listForChange()
-                .compose(entries -> Optional.ofNullable(entries.get(engine))
-                        .map(entry -> setCurrent(
-                                        entry.current().activatedAt(time), Optional.of(entry), "", entry.time())
-                                .map(true))
-                        .orElse(Future.succeededFuture(false)));
+        return requireComplete().compose(complete -> find(engine)).compose(before -> {
+            if (before.scan.isPresent()) {
+                StoredScan resumed = before.scan.get().activatedAt(time);
+                return audit(CommandLog.Change.PUT_ENGINE, engine, before.effective(), before.effective())
+                        .compose(audit -> putScan(resumed, audit))
+                        .map(true);
+            }
+            return before.engine
+                    .map(entry -> new RegistryEntry(
+                            entry.current().activatedAt(time), entry.previous(), entry.time(), entry.publishFormula()))
+                    .map(resumed -> setCurrent(resumed, before).map(true))
+                    .orElse(Future.succeededFuture(false));
+        });
+    }
+
+    /** The version that partitions run until they have changed to this one. */
+    private Future<Optional<EngineVersion>> previous(EngineVersion version, Stored before) {
+        return reports()
+                .map(reports -> before.effective().flatMap(entry -> {
+                    boolean isRepeated = entry.current().sha256().equals(version.sha256());
+                    boolean isRefused = reports.getOrDefault(version.engine(), "")
+                            .startsWith(digits(entry.current()) + ' ' + REFUSED);
+                    return isRepeated || isRefused ? entry.previous() : Optional.of(entry.current());
+                }));
+    }
+
+    /** A scan that leaves the hash {@code scans} needs a payload to stay as the previous version. */
+    private Future<Void> keepPayload(Optional<EngineVersion> previous, Stored before) {
+        return previous.flatMap(version -> before.scan
+                        .flatMap(scan -> scan.payload(version))
+                        .map(payload -> store(key(version), "0", payload, /* isUsed= */ true)))
+                .orElse(Future.succeededFuture());
     }
 
     /** Makes a complete payload the current version. */
-    private Future<RegistryEntry> setCurrent(
-            EngineVersion version, Optional<RegistryEntry> before, String report, long time) {
-        Optional<EngineVersion> previous = before.flatMap(entry -> {
-            boolean isRepeated = entry.current().sha256().equals(version.sha256());
-            boolean isRefused = report.startsWith(digits(entry.current()) + ' ' + REFUSED);
-            return isRepeated || isRefused ? entry.previous() : Optional.of(entry.current());
-        });
-        List<String> kept = Stream.concat(Stream.of(version), previous.stream())
-                .map(EngineRegistry::key)
-                .toList();
+    private Future<RegistryEntry> setCurrent(RegistryEntry entry, Stored before) {
+        EngineVersion version = entry.current();
+        List<String> kept = versions(entry).map(EngineRegistry::key).toList();
         List<String> keys = new ArrayList<>(List.of(ENGINES, key(version)));
-        before.stream()
+        before.engine.stream()
                 .flatMap(EngineRegistry::versions)
                 .map(EngineRegistry::key)
                 .filter(key -> !kept.contains(key))
                 .forEach(keys::add);
-        RegistryEntry entry = new RegistryEntry(version, previous, time);
-        return audit(CommandLog.Change.PUT_ENGINE, version.engine(), before, Optional.of(entry))
-                .compose(audit -> run(PUT, keys, version.engine(), entry.json().encode(), stamp(before), audit))
+        return audit(CommandLog.Change.PUT_ENGINE, version.engine(), before.effective(), Optional.of(entry))
+                .compose(audit -> run(PUT, keys, version.engine(), entry.json().encode(), stamp(before.engine), audit))
                 .map(entry);
     }
 
@@ -280,22 +361,22 @@ public final class EngineRegistry {
         Future<T> full =
                 Future.failedFuture(new IllegalStateException("Redis does not have enough memory for " + version + " ("
                         + version.bytes() + " bytes). Raise maxmemory or remove an engine. Nothing was changed"));
-        return list().compose(entries -> isUsed(entries, version)
-                ? full
-                : call(Request.cmd(Command.UNLINK, key(version))).transform(freed -> full));
+        return engines()
+                .compose(entries -> isUsed(entries, version)
+                        ? full
+                        : call(Request.cmd(Command.UNLINK, key(version))).transform(freed -> full));
     }
 
     /** Removes an engine and its payloads. Returns whether there was one. */
     public Future<Boolean> remove(String engine) {
-        return listForChange().compose(entries -> {
-            RegistryEntry entry = entries.get(engine);
-            if (entry == null) {
+        return requireComplete().compose(complete -> find(engine)).compose(before -> {
+            if (before.effective().isEmpty()) {
                 return Future.succeededFuture(false);
             }
-            List<String> keys = new ArrayList<>(List.of(ENGINES, STATUS, key(entry.current())));
-            entry.previous().ifPresent(old -> keys.add(key(old)));
-            return audit(CommandLog.Change.REMOVE_ENGINE, engine, Optional.of(entry), Optional.empty())
-                    .compose(audit -> run(REMOVE, keys, engine, stamp(Optional.of(entry)), audit))
+            List<String> keys = new ArrayList<>(List.of(ENGINES, STATUS));
+            before.engine.stream().flatMap(EngineRegistry::versions).forEach(version -> keys.add(key(version)));
+            return audit(CommandLog.Change.REMOVE_ENGINE, engine, before.effective(), Optional.empty())
+                    .compose(audit -> run(REMOVE, keys, engine, stamp(before.engine), audit))
                     .map(true);
         });
     }
@@ -310,8 +391,7 @@ public final class EngineRegistry {
             return Future.succeededFuture();
         }
         String field = String.valueOf(offset / CHUNK_BYTES);
-        return call(Request.cmd(Command.HGET, key(version), field)).compose(chunk -> {
-            Buffer bytes = chunk == null ? Buffer.buffer() : chunk.toBuffer();
+        return chunk(version, field).compose(bytes -> {
             if (bytes.length() != Math.min(CHUNK_BYTES, version.bytes() - offset)) {
                 return Future.failedFuture(
                         new IllegalArgumentException("the payload of " + version + " is corrupt in Redis: chunk "
@@ -319,6 +399,17 @@ public final class EngineRegistry {
             }
             return target.write(bytes).compose(written -> read(version, offset + bytes.length(), target));
         });
+    }
+
+    /** A stored chunk, or the payload of a {@link StoredScan}. Empty if there is neither. */
+    private Future<Buffer> chunk(EngineVersion version, String field) {
+        return call(Request.cmd(Command.HGET, key(version), field))
+                .compose(chunk -> chunk != null
+                        ? Future.succeededFuture(chunk.toBuffer())
+                        : find(version.engine())
+                                .map(stored -> stored.scan
+                                        .flatMap(scan -> scan.payload(version))
+                                        .orElseGet(Buffer::buffer)));
     }
 
     /** Sets what people see about an engine, such as {@code loading, 40 %}. */

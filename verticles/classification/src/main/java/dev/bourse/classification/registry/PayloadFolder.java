@@ -4,6 +4,7 @@ import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.redis.DurableHash;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -36,7 +37,6 @@ public final class PayloadFolder {
     public static final String SETTING = "classification.payload-folder";
 
     static final String SUFFIX = ".payload";
-    private static final String LIST = "engines.json";
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final Vertx vertx;
@@ -67,9 +67,9 @@ public final class PayloadFolder {
         return settings.path(SETTING, Path.of("data", "engines"));
     }
 
-    /** The file with the local copy of the registry. */
-    Path list() {
-        return folder.resolve(LIST);
+    /** The file with the local copy of a registry hash. */
+    Path list(DurableHash hash) {
+        return folder.resolve(hash + ".json");
     }
 
     /** Whether this machine has a payload. Blocks. */

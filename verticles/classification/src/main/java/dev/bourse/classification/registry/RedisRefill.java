@@ -30,6 +30,7 @@ public final class RedisRefill {
     private final Consumer<String> out;
     private final List<StampedValues> configurations = new ArrayList<>();
     private final List<StampedValues> engines = new ArrayList<>();
+    private final List<StampedValues> scans = new ArrayList<>();
     private final Map<String, List<EngineRegistry.Source>> payloads = new HashMap<>();
     private final List<String> errors = new ArrayList<>();
 
@@ -55,7 +56,8 @@ public final class RedisRefill {
     }
 
     private void add(PayloadFolder folder) {
-        LocalCopy.read(DurableHash.ENGINES, folder.list()).ifPresent(copy -> {
+        LocalCopy.read(DurableHash.SCANS, folder.list(DurableHash.SCANS)).ifPresent(scans::add);
+        LocalCopy.read(DurableHash.ENGINES, folder.list(DurableHash.ENGINES)).ifPresent(copy -> {
             engines.add(copy);
             RegistryEntry.versions(copy).stream()
                     .filter(folder::has)
@@ -67,6 +69,7 @@ public final class RedisRefill {
     /** Adds the copies of all running processes, which send them through Redis. */
     public Future<RedisRefill> addProcesses() {
         return ask(DurableHash.CONFIGURATION, configurations)
+                .compose(asked -> ask(DurableHash.SCANS, scans))
                 .compose(asked -> ask(DurableHash.ENGINES, engines))
                 .map(offers -> {
                     offers.forEach(offer -> offer.getJsonArray("payloads")
@@ -115,6 +118,7 @@ public final class RedisRefill {
                 .compose(marked -> DurableHash.ENGINES.read(redis::send))
                 .compose(stored -> refillPayloads(stored.refilledFrom(engines)))
                 .compose(done -> refill(DurableHash.ENGINES, engines))
+                .compose(done -> refill(DurableHash.SCANS, scans))
                 .map(done -> List.copyOf(errors));
     }
 
@@ -127,6 +131,8 @@ public final class RedisRefill {
                 } else if (hash == DurableHash.ENGINES) {
                     out.accept("refilled engine "
                             + RegistryEntry.of(new JsonObject(value)).current());
+                } else if (hash == DurableHash.SCANS) {
+                    out.accept("refilled scan " + key);
                 } else {
                     out.accept("refilled " + key + " = " + value);
                 }

@@ -18,6 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,42 +38,72 @@ public final class RegistryCopy {
     private final EngineRegistry registry;
     private final PayloadFolder folder;
     private final LocalCopy copy;
+    private final LocalCopy scans;
+    private final Predicate<String> isJavaEngine;
     private final Set<EngineVersion> downloading = new HashSet<>();
-    private Optional<StampedValues> retained = Optional.empty();
-    private String lastWarning = "";
+    private final Set<String> warnings = new HashSet<>();
+    private Optional<Set<EngineVersion>> retained = Optional.empty();
     private volatile boolean stopped;
 
-    private RegistryCopy(Vertx vertx, RedisLink redis, PayloadFolder folder) {
+    private RegistryCopy(Vertx vertx, RedisLink redis, PayloadFolder folder, Predicate<String> isJavaEngine) {
         this.vertx = vertx;
         this.redis = redis;
         this.registry = new EngineRegistry(vertx, redis);
         this.folder = folder;
-        this.copy = new LocalCopy(DurableHash.ENGINES, folder.list());
+        this.copy = new LocalCopy(DurableHash.ENGINES, folder.list(DurableHash.ENGINES));
+        this.scans = new LocalCopy(DurableHash.SCANS, folder.list(DurableHash.SCANS));
+        this.isJavaEngine = isJavaEngine;
     }
 
-    /** Loads the copy, and offers it for refills from then on. */
+    /**
+     * Loads the copy, and offers it for refills from then on.
+     *
+     * @param isJavaEngine tests for the IDs that no scan may take
+     */
     public static Future<RegistryCopy> open(
-            Vertx vertx, RedisAddress address, RedisLink redis, PayloadFolder folder, Telemetry telemetry) {
-        return vertx.executeBlocking(() -> new RegistryCopy(vertx, redis, folder), false)
+            Vertx vertx,
+            RedisAddress address,
+            RedisLink redis,
+            PayloadFolder folder,
+            Predicate<String> isJavaEngine,
+            Telemetry telemetry) {
+        return vertx.executeBlocking(() -> new RegistryCopy(vertx, redis, folder, isJavaEngine), false)
                 .onSuccess(opened -> {
                     opened.copy.measure(telemetry);
                     DurableHash.ENGINES.copies().subscribe(vertx, address, opened::respond);
+                    opened.scans.measure(telemetry);
+                    DurableHash.SCANS.copies().subscribe(vertx, address, opened::offerScans);
                 });
     }
 
     /** The engines by ID, or empty if this process has never read the registry. */
     public Optional<Map<String, RegistryEntry>> entries() {
-        return copy.isKnown() ? Optional.of(RegistryEntry.all(copy.content())) : Optional.empty();
+        Map<String, RegistryEntry> entries = RegistryEntry.all(copy.content());
+        effectiveScans().forEach(scan -> entries.put(scan.id(), scan.entry()));
+        return copy.isKnown() ? Optional.of(entries) : Optional.empty();
+    }
+
+    private Stream<StoredScan> effectiveScans() {
+        return StoredScan.effective(scans.content(), RegistryEntry.all(copy.content())).values().stream()
+                .filter(scan -> !isJavaEngine.test(scan.id()));
+    }
+
+    /** The versions whose payloads belong in the folder. */
+    private Set<EngineVersion> needed() {
+        return Stream.concat(
+                        RegistryEntry.versions(copy.content()).stream(),
+                        effectiveScans().map(StoredScan::entry).flatMap(EngineRegistry::versions))
+                .collect(Collectors.toSet());
     }
 
     /** The time of the latest change in this copy. */
     public long lastChange() {
-        return copy.content().lastChange();
+        return Math.max(copy.content().lastChange(), scans.content().lastChange());
     }
 
     /** Whether Redis lacked a part of this copy at the last refresh. */
     public boolean isAheadOfRedis() {
-        return copy.isOutdated();
+        return copy.isOutdated() || scans.isOutdated();
     }
 
     /** Merges the registry in Redis into the copy, and reports whether Redis has lost anything. */
@@ -78,11 +111,33 @@ public final class RegistryCopy {
         if (stopped) {
             return Future.succeededFuture();
         }
-        return DurableHash.ENGINES
-                .read(redis::send)
+        // Scans come first, so that an engine which the administrator replaces meanwhile is never absent from both.
+        return refreshScans()
+                .compose(done -> DurableHash.ENGINES.read(redis::send))
                 .compose(stored ->
                         vertx.executeBlocking(() -> copy.update(stored), false).compose(known -> check(known, stored)))
                 .onFailure(failure -> warn("cannot refresh the engine registry", failure));
+    }
+
+    private Future<?> refreshScans() {
+        return DurableHash.SCANS
+                .read(redis::send)
+                .compose(stored -> vertx.executeBlocking(() -> scans.update(stored), false)
+                        .onSuccess(known -> scans.report(!known.equals(stored), known.differences(stored))))
+                .recover(failure -> {
+                    if (!String.valueOf(failure.getMessage()).startsWith("NOPERM")) {
+                        return Future.failedFuture(failure);
+                    }
+                    warn("cannot read the deployed scans, update the Redis user from users.conf", failure);
+                    return Future.succeededFuture();
+                });
+    }
+
+    private void offerScans(JsonObject request) {
+        redis.connected(Duration.ofSeconds(2))
+                .compose(connected ->
+                        DurableHash.SCANS.copies().respond(redis, request, DurableHash.encode(scans.content())))
+                .onFailure(failure -> warn("cannot send the scan copy to Redis", failure));
     }
 
     /** Stops refreshing, so that no blocking work starts while Vert.x closes. Thread-safe. */
@@ -104,7 +159,8 @@ public final class RegistryCopy {
                         return Future.succeededFuture();
                     }
                     List<String> lost = new ArrayList<>(known.differences(stored));
-                    for (EngineVersion version : versions) {
+                    Set<EngineVersion> needed = needed();
+                    for (EngineVersion version : needed) {
                         boolean isHeld = held.result().contains(version);
                         boolean isLost = incomplete.result().contains(version);
                         if (isLost && (isHeld || RegistryEntry.isCurrent(known, version))) {
@@ -115,9 +171,9 @@ public final class RegistryCopy {
                     }
                     boolean outdated = !known.equals(stored) || !lost.isEmpty();
                     copy.report(outdated, lost);
-                    return outdated || retained.equals(Optional.of(known))
+                    return outdated || scans.isOutdated() || retained.equals(Optional.of(needed))
                             ? Future.succeededFuture()
-                            : folder.retain(Set.copyOf(versions)).onSuccess(deleted -> retained = Optional.of(known));
+                            : folder.retain(needed).onSuccess(deleted -> retained = Optional.of(needed));
                 });
     }
 
@@ -133,11 +189,7 @@ public final class RegistryCopy {
     }
 
     private Future<List<EngineVersion>> held() {
-        return vertx.executeBlocking(
-                () -> RegistryEntry.versions(copy.content()).stream()
-                        .filter(folder::has)
-                        .toList(),
-                false);
+        return vertx.executeBlocking(() -> needed().stream().filter(folder::has).toList(), false);
     }
 
     /** A request asks either all processes for their copies, or one holder for a payload chunk. */
@@ -163,8 +215,7 @@ public final class RegistryCopy {
     /** The link reports its own outages. */
     private void warn(String action, Throwable failure) {
         String warning = action + ": " + failure.getMessage();
-        if (redis.isConnected() && !warning.equals(lastWarning)) {
-            lastWarning = warning;
+        if (redis.isConnected() && warnings.add(warning)) {
             LOG.warn("classification: {}", warning);
         }
     }

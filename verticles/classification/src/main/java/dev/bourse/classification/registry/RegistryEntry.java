@@ -15,10 +15,12 @@ import java.util.TreeMap;
  * @param current the version that processes must run
  * @param previous the version before it, which partitions run until they have changed to the current one
  * @param time when the current version was stored, in milliseconds since 1970
+ * @param publishFormula whether all users may see the current version's formula and inputs
  */
-public record RegistryEntry(EngineVersion current, Optional<EngineVersion> previous, long time) {
+public record RegistryEntry(
+        EngineVersion current, Optional<EngineVersion> previous, long time, boolean publishFormula) {
     JsonObject json() {
-        JsonObject json = json(current).put("time", time);
+        JsonObject json = json(current).put("time", time).put("publishFormula", publishFormula);
         previous.ifPresent(version -> json.put("previous", json(version)));
         return json;
     }
@@ -27,7 +29,8 @@ public record RegistryEntry(EngineVersion current, Optional<EngineVersion> previ
         return new RegistryEntry(
                 version(json),
                 Optional.ofNullable(json.getJsonObject("previous")).map(RegistryEntry::version),
-                json.getLong("time"));
+                json.getLong("time"),
+                json.getBoolean("publishFormula", false));
     }
 
     /** Parses the registry's entries, by engine ID. */

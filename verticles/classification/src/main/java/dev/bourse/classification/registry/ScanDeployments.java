@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores the scans that operators deploy through a gateway. */
 public record ScanDeployments(
         EngineRegistry registry,
+        BooleanSupplier redisOutdated,
         EngineLoader factories,
         StateLayout layout,
         Supplier<CompanyIndex> companies,
@@ -28,6 +29,11 @@ public record ScanDeployments(
     public Future<DeployScan.Answer> deploy(DeployScan request) {
         if (!responsible.getAsBoolean()) {
             return Future.succeededFuture(DeployScan.Answer.NONE);
+        }
+        if (redisOutdated.getAsBoolean()) {
+            return reject(
+                    "",
+                    "Redis is empty or outdated, so the engines cannot be changed. Run './bourse config refill' first");
         }
         String id = request.id();
         try {
@@ -41,18 +47,25 @@ public record ScanDeployments(
             scan.expression().requireSectors(companies.get());
             new ModelEvaluator(id, scan, () -> Universe.EMPTY, TradingCalendar.of(TradingCalendar.CONTINUOUS))
                     .require(layout);
-            return registry.list().compose(entries -> store(id, scan, entries.get(id), request.replace()));
+            return registry.list().compose(entries -> store(request, scan, entries.get(id)));
         } catch (IllegalArgumentException invalid) {
             return reject("scan", String.valueOf(invalid.getMessage()));
         }
     }
 
-    private Future<DeployScan.Answer> store(
-            String id, ScanModel scan, @Nullable RegistryEntry existing, boolean replace) {
-        if (existing != null && !replace && !existing.current().sha256().equals(scan.sha256())) {
+    private Future<DeployScan.Answer> store(DeployScan request, ScanModel scan, @Nullable RegistryEntry existing) {
+        String id = request.id();
+        if (existing != null
+                && !request.replace()
+                && !existing.current().sha256().equals(ScanModel.sha256(scan.formula()))) {
             return reject("replace", "Engine '" + id + "' already exists. Choose another ID, or set replace");
         }
-        return registry.put(id, scan, Clock.SYSTEM.millis()).map(new DeployScan.Answer(scan.version(), "", ""));
+        return registry.deploy(id, scan, Clock.SYSTEM.millis(), request.publishFormula())
+                .compose(stored -> stored
+                        ? Future.succeededFuture(new DeployScan.Answer(scan.version(), "", ""))
+                        : reject(
+                                "id",
+                                "Engine '" + id + "' is not a scan. Choose another ID, or use './bourse engine put'"));
     }
 
     private static Future<DeployScan.Answer> reject(String field, String detail) {

@@ -69,7 +69,8 @@ class EngineRegistryIT {
         third.put().await();
 
         assertThat(registry.list().await())
-                .containsExactly(Map.entry("trend", new RegistryEntry(third.version, Optional.of(second.version), 7)));
+                .containsExactly(
+                        Map.entry("trend", new RegistryEntry(third.version, Optional.of(second.version), 7, false)));
         assertThat(String.valueOf(redis.send(Request.cmd(Command.XREVRANGE, CommandLog.STREAM, "+", "-", "COUNT", 1))
                         .await()))
                 .as("the entry for the audit log")
@@ -93,7 +94,8 @@ class EngineRegistryIT {
         third.put().await();
 
         assertThat(registry.list().await())
-                .containsExactly(Map.entry("trend", new RegistryEntry(third.version, Optional.of(first.version), 7)));
+                .containsExactly(
+                        Map.entry("trend", new RegistryEntry(third.version, Optional.of(first.version), 7, false)));
         assertThat(keys()).contains(first.key(), third.key()).doesNotContain(refused.key());
     }
 
@@ -109,6 +111,7 @@ class EngineRegistryIT {
                                         ? Future.failedFuture(new IOException("the disk has gone"))
                                         : second.read(offset),
                                 7,
+                                false,
                                 stored -> {})
                         .await())
                 .hasMessageContaining("the disk has gone");
@@ -122,6 +125,7 @@ class EngineRegistryIT {
                             return second.read(offset);
                         },
                         7,
+                        false,
                         stored -> {})
                 .await();
 
@@ -143,6 +147,7 @@ class EngineRegistryIT {
                             return payload.read(offset);
                         },
                         7,
+                        false,
                         stored -> {})
                 .await();
         Path file = new PayloadFolder(vertx, folder.resolve("other"))
@@ -227,7 +232,7 @@ class EngineRegistryIT {
         }
 
         Future<RegistryEntry> put() {
-            return registry.put(version, this::read, 7, stored -> {});
+            return registry.put(version, this::read, 7, false, stored -> {});
         }
 
         String key() {

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.bourse.classification.model.ScanModel;
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.classification.payload.EngineLoader;
+import dev.bourse.market.instrument.CompanyIndex;
+import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.SettingsReview;
@@ -19,6 +23,7 @@ import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisDump;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.redis.merge.StampedValues;
+import dev.bourse.platform.survey.SurveyQuery;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedRedis;
@@ -239,6 +244,137 @@ class RedisRefillIT {
         }
     }
 
+    @Test
+    void classificationCannotStoreAPayloadButDeploysScansThatSurviveALossAndARestore() throws IOException {
+        EngineRegistry restricted = new EngineRegistry(vertx, connect(vertx, server.url("classification")));
+        assertThatThrownBy(() ->
+                        restricted.put("cheap", scan("last < 5"), 1, false).await())
+                .hasMessageContaining("NOPERM");
+        try (Host host = new Host("one")) {
+            assertThat(host.deploy("cheap", "last < 5", true).detail()).isEmpty();
+            Map<String, RegistryEntry> deployed = registry.list().await();
+            host.awaitPayload(Objects.requireNonNull(deployed.get("cheap")).current());
+            backUp();
+
+            rollBack(Map.of());
+            host.awaitAlerts(1);
+            assertThat(host.copy.entries()).contains(deployed);
+            assertThat(host.deploy("other", "last < 6", false).detail()).contains("config refill");
+            assertThatThrownBy(() -> registry.remove("cheap").await()).hasMessageContaining("config refill");
+            assertThat(refillFromProcesses()).isEmpty();
+            host.awaitAlerts(0);
+            assertThat(registry.list().await()).isEqualTo(deployed);
+
+            rollBack(Map.of());
+            new RedisRefill(vertx, admin, line -> {})
+                    .addFiles(Optional.empty(), Optional.of(folder.resolve("one")))
+                    .compose(RedisRefill::write)
+                    .await();
+            assertThat(registry.remove("cheap").await()).isTrue();
+            host.awaitAlerts(0);
+            assertThat(host.copy.entries()).contains(Map.of());
+
+            restore(backups.getFirst());
+            host.awaitAlerts(0);
+            assertThat(host.copy.entries()).contains(deployed);
+        }
+    }
+
+    /** The reference maps each ID to its checksum and flag. The administrator's scans are stored as in 0.4.0. */
+    @Test
+    void theLatestChangeWinsExceptThatTheApiNeverReplacesCode() {
+        Map<String, String> expected = new HashMap<>();
+        try (Host host = new Host("one")) {
+            for (int step = 0; step < 150; step++) {
+                changeAnEngine(host, expected);
+                host.awaitAlerts(0);
+                Map<String, RegistryEntry> entries = registry.list().await();
+                Map<String, String> actual = new HashMap<>();
+                entries.forEach((id, entry) -> actual.put(id, entry.current().sha256() + entry.publishFormula()));
+                assertThat(actual).as("step %d", step).isEqualTo(expected);
+                assertThat(host.copy.entries()).contains(entries);
+                entries.values().stream()
+                        .flatMap(EngineRegistry::versions)
+                        .forEach(version -> registry.read(version, chunk -> Future.succeededFuture())
+                                .await());
+            }
+            expected.keySet().forEach(id -> registry.remove(id).await());
+            assertThat(keys()).noneMatch(key -> key.matches("engine:.:.*"));
+        }
+    }
+
+    private void changeAnEngine(Host host, Map<String, String> expected) {
+        String id = pick(List.of("a", "b"));
+        String formula = "last > " + random.nextInt(3);
+        boolean publish = random.nextBoolean();
+        switch (random.nextInt(8)) {
+            case 0 -> expected.put(id, put(id, 20).sha256() + false);
+            case 1 -> {
+                registry.put(id, scan(formula), Clock.SYSTEM.millis(), publish).await();
+                engines.remove(id);
+                expected.put(id, ScanModel.sha256(formula) + publish);
+            }
+            case 2 -> {
+                assertThat(registry.remove(id).await()).isEqualTo(expected.remove(id) != null);
+                engines.remove(id);
+            }
+            case 3 ->
+                assertThat(registry.resume(id, Clock.SYSTEM.millis()).await()).isEqualTo(expected.containsKey(id));
+            default -> {
+                assertThat(host.deploy(id, formula, publish).field()).isEqualTo(engines.containsKey(id) ? "id" : "");
+                if (!engines.containsKey(id)) {
+                    expected.put(id, ScanModel.sha256(formula) + publish);
+                }
+            }
+        }
+    }
+
+    @Test
+    void forgedScansNeitherLoadCodeNorHideAnEngineNorStopTheAdministrator() {
+        EngineVersion code = put("code", 20);
+        RedisLink attacker = connect(vertx, server.url("classification"));
+        String python = new StoredScan("", "import os", "", code.sha256(), Long.MAX_VALUE, true)
+                .json()
+                .encode();
+        Map<String, String> forged = new HashMap<>(Map.of(
+                "a",
+                "{",
+                "b",
+                "null",
+                "c",
+                "[]",
+                "d",
+                "{\"time\":1,\"formula\":null}",
+                "@code",
+                "junk",
+                "@@version",
+                "77"));
+        forged.put("copied", send(Command.HGET, "engines", "code").toString());
+        Stream.of("code", "trend", "../escape", "python").forEach(id -> forged.put(id, python));
+        forged.forEach((field, value) ->
+                attacker.send(Request.cmd(Command.HSET, "scans", field, value)).await());
+        try (Host host = new Host("one")) {
+            host.awaitAlerts(0);
+            EngineVersion loaded = StoredScan.version("python", "import os", Long.MAX_VALUE);
+            assertThat(host.copy.entries().orElseThrow().values())
+                    .extracting(RegistryEntry::current)
+                    .containsExactly(code, loaded);
+            assertThat(host.files.get(loaded, registry, percent -> {}).await())
+                    .hasContent(ScanModel.HEADER + "import os");
+
+            put("code", 30);
+            put("python", 30);
+            host.awaitAlerts(0);
+            assertEngines(host.copy.entries().orElseThrow());
+            assertThat(refillFromProcesses()).isEmpty();
+            assertThat(keys()).doesNotContain("configuration:version");
+        }
+    }
+
+    private static ScanModel scan(String formula) {
+        return new ScanModel(formula, () -> CompanyIndex.EMPTY);
+    }
+
     /** The parts of a classification process that follow Redis. */
     private final class Host implements AutoCloseable {
         private final Vertx own = Vertx.vertx();
@@ -246,6 +382,7 @@ class RedisRefillIT {
         private final PayloadFolder files;
         private final ProcessConfiguration process;
         private final RegistryCopy copy;
+        private final ScanDeployments deployments;
         private final long others = subscribers();
 
         Host(String name) {
@@ -256,9 +393,22 @@ class RedisRefillIT {
             process.start().join();
             process.measure(telemetry);
             process.follow(Settings.of(Map.of()).live(), name, read -> {});
-            copy = RegistryCopy.open(own, RedisAddress.parse(url), connect(own, url), files, telemetry)
+            copy = RegistryCopy.open(own, RedisAddress.parse(url), connect(own, url), files, "trend"::equals, telemetry)
                     .await();
-            await().until(() -> subscribers() == others + 2);
+            deployments = new ScanDeployments(
+                    new EngineRegistry(own, connect(own, url)),
+                    copy::isAheadOfRedis,
+                    EngineLoader.of(List.of()),
+                    new StateLayout(List.of()),
+                    () -> CompanyIndex.EMPTY,
+                    () -> true);
+            await().until(() -> subscribers() == others + 3);
+        }
+
+        SurveyQuery.DeployScan.Answer deploy(String id, String formula, boolean publish) {
+            return deployments
+                    .deploy(new SurveyQuery.DeployScan(id, formula, /* replace= */ true, publish))
+                    .await();
         }
 
         void awaitPayload(EngineVersion version) {
@@ -386,7 +536,8 @@ class RedisRefillIT {
         EngineVersion version = new EngineVersion(id, "1", sha256, size, List.of(), "", List.of(), 0);
         EngineRegistry.Source source = offset -> Future.succeededFuture(Buffer.buffer(bytes)
                 .slice((int) offset, (int) Math.min(size, offset + EngineRegistry.CHUNK_BYTES)));
-        registry.put(version, source, Clock.SYSTEM.millis(), stored -> {}).await();
+        registry.put(version, source, Clock.SYSTEM.millis(), false, stored -> {})
+                .await();
         engines.put(id, version);
         return version;
     }

@@ -74,6 +74,7 @@ final class EngineSurvey {
         boolean everywhere = parts.size() == partitions
                 && parts.stream().noneMatch(part -> "loading".equals(part.json().getString("status")));
         return merged.status(worst.equals("running") && !everywhere ? "loading" : worst)
+                .publishFormula(parts.stream().allMatch(part -> part.json().getBoolean("publishFormula", false)))
                 .details(current.stream()
                         .flatMap(status -> status.details().stream())
                         .distinct()

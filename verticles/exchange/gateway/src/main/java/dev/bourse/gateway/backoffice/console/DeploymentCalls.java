@@ -22,7 +22,10 @@ record DeploymentCalls(ProcessSurvey survey) {
     private Future<Reply> deploy(Request request) {
         var body = new Body.ScanDeployment(request.body());
         DeployScan scan = new DeployScan(
-                body.id().text(), body.scan().text(), body.replace().flag());
+                body.id().text(),
+                body.scan().text(),
+                body.replace().flag(),
+                body.publishFormula().flag());
         return survey.ask(scan, DeployScan.Answer.class).map(answers -> {
             DeployScan.Answer answer = answers.stream()
                     .filter(each -> !each.equals(DeployScan.Answer.NONE))
@@ -30,6 +33,9 @@ record DeploymentCalls(ProcessSurvey survey) {
                     .orElseThrow(() -> Problem.of(
                             ErrorCode.UNAVAILABLE,
                             "No classification process with redis.url responded. Retrying is safe"));
+            if (answer.version().isEmpty() && answer.field().isEmpty()) {
+                throw Problem.of(ErrorCode.UNAVAILABLE, answer.detail());
+            }
             if (answer.version().isEmpty()) {
                 ErrorCode code = answer.field().equals("replace") ? ErrorCode.CONFLICT : ErrorCode.INVALID_FIELD;
                 throw Problem.of(code, answer.detail()).field(answer.field());
