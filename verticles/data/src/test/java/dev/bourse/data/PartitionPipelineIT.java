@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.batch.BatcherCounters;
+import dev.bourse.data.feed.Feed;
+import dev.bourse.data.feed.FeedContext;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PartitionNote;
 import dev.bourse.data.resume.PartitionRecovery;
+import dev.bourse.files.record.FeedReport;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
@@ -19,6 +22,7 @@ import dev.bourse.platform.log.LogHead;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +31,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An owner that loses its partition before its feeds have started. */
+/** The feed positions that an owner leaves in the log when its feeds are not running. */
 final class PartitionPipelineIT {
     private static final Map<String, FeedPosition> LEFT =
             Map.of("file", new FeedPosition(Map.of("record", 7L, "part", 1L)));
@@ -65,6 +69,74 @@ final class PartitionPipelineIT {
             on(context, () -> heartbeat(pipeline));
 
             assertThat(pipeline.positions()).containsAllEntriesOf(LEFT);
+        }
+    }
+
+    @Test
+    void aFeedThatHasStoppedDoesNotRewindItsLoggedPosition(@TempDir Path folder) {
+        try (TestNode test = TestNode.stored(folder)) {
+            Node node = test.node();
+            new DataGroup(settings -> Optional.of(new ForgetfulFeed(node.vertx())))
+                    .deploy(node, Settings.of(Map.of()))
+                    .await();
+            await().until(() -> positions(node, 1), equalTo(LEFT));
+
+            List.copyOf(node.vertx().deploymentIDs())
+                    .forEach(id -> node.vertx().undeploy(id).await());
+
+            assertThat(positions(node, 1)).isEqualTo(LEFT);
+        }
+    }
+
+    /** Like the exchange's feed, it forgets its position when it begins to stop. Stopping takes several heartbeats. */
+    private static final class ForgetfulFeed implements Feed {
+        private final Vertx vertx;
+        private FeedPosition position = LEFT.getOrDefault("file", FeedPosition.START);
+
+        ForgetfulFeed(Vertx vertx) {
+            this.vertx = vertx;
+        }
+
+        @Override
+        public String name() {
+            return "file";
+        }
+
+        @Override
+        public void configure(Settings settings) {}
+
+        @Override
+        public Future<Void> start(FeedContext context) {
+            return Future.succeededFuture();
+        }
+
+        @Override
+        public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
+            return Future.succeededFuture();
+        }
+
+        @Override
+        public Future<FeedPosition> release(int partition) {
+            return Future.succeededFuture(position);
+        }
+
+        @Override
+        public FeedPosition position(int partition) {
+            return position;
+        }
+
+        @Override
+        public void resume() {}
+
+        @Override
+        public FeedReport report() {
+            return new FeedReport(0, 0, 0, Map.of(), Map.of(), List.of());
+        }
+
+        @Override
+        public Future<Void> stop() {
+            position = FeedPosition.START;
+            return vertx.timer(2_500);
         }
     }
 

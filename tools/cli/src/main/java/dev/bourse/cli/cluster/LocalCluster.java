@@ -41,7 +41,7 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * The settings of a new cluster that no other process joins, in a map that can be changed. Its members look for
      * each other on the first two ports of each host. With only one port, a process that restarts on that port would
-     * form a cluster of its own.
+     * form a separate cluster.
      */
     public static Map<String, String> isolated(Collection<String> hosts) {
         int port = FreePorts.firstOf(1) + 1;
