@@ -13,6 +13,8 @@
     <file><source>../../target/release/THIRD-PARTY-NOTICES.txt</source><fileMode>0644</fileMode></file>
     <file><source>archive/README.md</source><fileMode>0644</fileMode></file>
     <file><source>archive/bourse.service</source><fileMode>0644</fileMode></file>
+    <file><source>archive/bourse@.service</source><fileMode>0644</fileMode></file>
+    <file><source>archive/signals.properties</source><fileMode>0644</fileMode></file>
   </files>
   <fileSets>
     <!-- Only the folders. Without an entry, they would get the umask of whoever unpacks the archive. -->

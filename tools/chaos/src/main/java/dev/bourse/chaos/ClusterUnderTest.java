@@ -68,7 +68,7 @@ final class ClusterUnderTest implements AutoCloseable {
         command.addAll(List.of(more));
         command.add("--cluster.host=" + location.host());
         if (GroupName.of(name) == GroupName.WEB) {
-            command.add("--web.host=" + location.host());
+            command.addAll(List.of("--web.host=" + location.host(), "--http.access=public"));
             command.add("--web.port=0");
             command.add(news.setting());
         }

@@ -87,8 +87,15 @@ class AddressLimitIT {
     }
 
     private Strangers startBehind(String proxy) {
-        Map<String, String> settings =
-                Map.of("web.port", "0", "web.max-connections-of-address", "1", "http.trusted-proxies", proxy);
+        Map<String, String> settings = Map.of(
+                "web.port",
+                "0",
+                "web.max-connections-of-address",
+                "1",
+                "http.trusted-proxies",
+                proxy,
+                "http.access",
+                "public");
         web.deploy(cluster.node(), Settings.of(settings)).await();
         return new Strangers(web.port());
     }

@@ -99,6 +99,8 @@ class ProxyIT {
                                 "0",
                                 "web.reporting",
                                 group("reporting"),
+                                "http.access",
+                                "public",
                                 "http.trusted-proxies",
                                 "192.0.2.1")))
                 .await();
@@ -343,6 +345,7 @@ class ProxyIT {
                         .put("signIn", false)
                         .put("trading", false)
                         .put("orderBooks", false)
+                        .put("access", "public")
                         .put("demo", false));
     }
 
