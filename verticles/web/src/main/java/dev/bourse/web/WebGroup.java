@@ -84,7 +84,8 @@ public final class WebGroup implements Group {
                 .compose(deployed -> node.vertx().deployVerticle(observer))
                 .onSuccess(deployed -> {
                     port = server.port();
-                    address = "http://" + options.address().withPort(port) + "/";
+                    address = (options.tls().isPresent() ? "https://" : "http://")
+                            + options.address().withPort(port) + "/";
                     LOG.info("serving the web UI at {}", address);
                 });
     }

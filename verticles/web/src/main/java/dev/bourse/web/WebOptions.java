@@ -5,6 +5,7 @@ import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.CertificateFiles;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.http.Origin;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * The options of the web group.
  *
  * @param address {@code web.host}, {@code web.port}: address to listen on
+ * @param tls {@code web.tls-certificate}, {@code web.tls-key}: empty for plain HTTP
  * @param http the options of all HTTP servers
  * @param upstreams {@code web.gateway}, {@code web.marketdata}, {@code web.reporting}, {@code web.history}: addresses
  *     of the groups to which API calls are forwarded, such as {@code http://127.0.0.1:8090}
@@ -32,6 +34,7 @@ import java.util.Optional;
  */
 public record WebOptions(
         HostPort address,
+        Optional<CertificateFiles> tls,
         HttpOptions http,
         Map<Upstream, Origin> upstreams,
         int maxConnections,
@@ -71,6 +74,7 @@ public record WebOptions(
     static WebOptions from(Settings settings, Timeouts timeouts) {
         return new WebOptions(
                 settings.listener("web.host", "web.port", 8080),
+                CertificateFiles.from(settings, "web"),
                 HttpOptions.from(settings),
                 upstreams(settings),
                 settings.integer("web.max-connections", ConnectionGuard.Limits.CONNECTIONS, 1, 1_000_000),

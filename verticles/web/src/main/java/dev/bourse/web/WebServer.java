@@ -337,10 +337,9 @@ public final class WebServer extends VerticleBase {
         HttpServerOptions http = HttpListener.bounded(options.address())
                 .setMaxWebSocketMessageSize(MAX_MESSAGE_BYTES)
                 .setMaxWebSocketFrameSize(MAX_FRAME_BYTES);
-        return new HttpListener(vertx, "web", http, options.http())
-                .guard(guard)
-                .start(router)
-                .onSuccess(server -> port = server.actualPort());
+        HttpListener listener = new HttpListener(vertx, "web", http, options.http()).guard(guard);
+        options.tls().ifPresent(files -> listener.certificate(files.open(vertx, node.telemetry())));
+        return listener.start(router).onSuccess(server -> port = server.actualPort());
     }
 
     /** Returns whether browsers or scans wait. If not, it runs when data arrives, and each second for the ranking. */

@@ -9,7 +9,9 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ClosingServer;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Strangers;
+import dev.bourse.platform.http.TestCertificates;
 import dev.bourse.platform.launch.StartStep;
+import dev.bourse.platform.process.Program;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.MultiMap;
@@ -31,7 +33,10 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.WebSocket.Listener;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +44,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,6 +54,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -427,6 +435,63 @@ class ProxyIT {
                                 .put("headers", headers)
                                 .put("body", body.toString())
                                 .encode()));
+    }
+
+    @Test
+    @DisplayName("With a certificate, requests and WebSockets are proxied over TLS only")
+    void tls(@TempDir Path folder) throws Exception {
+        var trust = TestCertificates.create(folder, "localhost");
+        WebGroup web = new WebGroup();
+        web.deploy(
+                        cluster.node(),
+                        Settings.of(Map.of(
+                                "web.port",
+                                "0",
+                                "web.gateway",
+                                group("gateway"),
+                                "web.tls-certificate",
+                                folder + "/localhost.crt",
+                                "web.tls-key",
+                                folder + "/localhost.key")))
+                .await();
+        String address = "127.0.0.1:" + web.port();
+        String origin = "https://" + address;
+        var client = java.net.http.HttpClient.newBuilder().sslContext(trust).build();
+        try {
+            assertThat(web.announcement()).contains("Bourse is at " + origin + "/");
+            assertThat(Program.runOrThrow(
+                            "curl",
+                            "-sS",
+                            "-i",
+                            "--cacert",
+                            folder + "/localhost.crt",
+                            "-H",
+                            "Origin: " + origin,
+                            origin + "/v1/orders"))
+                    .startsWith("HTTP/1.1 200")
+                    .contains("gateway");
+            assertThat(Program.run("curl", "-sS", origin).text()).contains("certificate");
+            assertThat(Program.run("curl", "-sS", "http://" + address).code()).isNotZero();
+
+            BlockingQueue<String> received = new LinkedBlockingQueue<>();
+            var socket = client.newWebSocketBuilder()
+                    .header("Origin", origin)
+                    .buildAsync(URI.create("wss://" + address + "/v1/stream"), new Listener() {
+                        @Override
+                        public CompletionStage<?> onText(
+                                java.net.http.WebSocket from, CharSequence text, boolean last) {
+                            return CompletableFuture.completedStage(received.add(text.toString()));
+                        }
+                    })
+                    .join();
+            ServerWebSocket upstream = next(SOCKETS);
+            upstream.textMessageHandler(upstream::writeTextMessage);
+            socket.sendText("echo", true).join();
+            assertThat(next(received)).isEqualTo("echo");
+        } finally {
+            client.shutdownNow();
+            web.stop().await();
+        }
     }
 
     private static Answer call(WebGroup web, HttpMethod method, String uri, Map<String, String> headers, String body)

@@ -43,6 +43,7 @@ public final class Certificate {
     private final Counter renewals;
     private final List<Function<KeyCertOptions, Future<Boolean>>> servers = new ArrayList<>();
     private volatile boolean broken;
+    private long timer = -1;
     private Pair current = Pair.NONE;
     private Pair rejected = Pair.NONE;
 
@@ -57,7 +58,12 @@ public final class Certificate {
         this.certificate = certificate;
         this.key = key;
         renewals = telemetry.counter("certificate.renewals", "Certificates reloaded without a restart");
-        telemetry.gauge("certificate.broken", "1 if the certificate files are invalid", () -> broken ? 1 : 0);
+        telemetry.gauge(
+                "certificate.broken",
+                "1 if the certificate files are invalid",
+                () -> broken ? 1 : 0,
+                "file",
+                certificate.toString());
     }
 
     /** Reads the files at the start. Fails with a {@link StartFailure} if they are invalid. */
@@ -84,9 +90,14 @@ public final class Certificate {
 
     private void renew(Function<KeyCertOptions, Future<Boolean>> server) {
         if (servers.isEmpty()) {
-            vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> update());
+            timer = vertx.setPeriodic(CHECK_INTERVAL_MILLIS, due -> update());
         }
         servers.add(server);
+    }
+
+    /** Stops checking the files, for a server that closes before its verticle. */
+    public void close() {
+        vertx.cancelTimer(timer);
     }
 
     /** Checks the files once. The result is true if the servers now use a new certificate. */

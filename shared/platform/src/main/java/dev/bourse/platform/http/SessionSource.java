@@ -112,6 +112,7 @@ public interface SessionSource {
             return number -> http.request(new RequestOptions()
                             .setMethod(HttpMethod.GET)
                             .setAbsoluteURI(gateway.get().text() + PATH + "?after=" + number)
+                            .setSslOptions(gateway.get().clientTls())
                             .setTimeout(SessionFollower.TIMEOUT_MILLIS))
                     .compose(request -> request.send())
                     .compose(response -> response.statusCode() == 200

@@ -3,6 +3,7 @@ package dev.bourse.platform.redis;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.file.PrivateFiles;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.redis.client.RedisClientType;
 import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.RedisRole;
@@ -23,14 +24,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The address of Redis, from the setting {@code redis.url}. It is {@code redis://:password@host:port}, or
  * {@code sentinel://:password@host:port,host:port/master} for a group of servers with Sentinels. There can be a user
- * before the colon. User and password can have characters in the form {@code %2F}.
+ * before the colon. User and password can have characters in the form {@code %2F}. The schemes {@code rediss} and
+ * {@code sentinels} use TLS.
  *
  * @param servers the server, or the Sentinels
  * @param master the name of the master at the Sentinels, empty for a single server
  * @param user the user of the servers, empty for the default one
  * @param password the password of the servers, empty for none
+ * @param authorities {@code redis.tls-ca}: the certificates to trust instead of the JVM's
  */
-public record RedisAddress(List<HostPort> servers, String master, String user, String password) {
+public record RedisAddress(
+        List<HostPort> servers, String master, String user, String password, boolean tls, Optional<Path> authorities) {
     /** A file with the address, in the folder of a Redis that {@code ./bourse run} has started. */
     public static final String FILE = "url";
 
@@ -40,10 +44,12 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
     private static final int SENTINEL_CONNECT_MILLIS = 500;
 
     private static final String KEY = "redis.url";
+    private static final String CA_KEY = "redis.tls-ca";
     private static final String SYNTAX =
-            "redis://:password@host:port or sentinel://:password@host:port,host:port/master";
+            "redis://:password@host:port or sentinel://:password@host:port,host:port/master"
+                    + ", with rediss:// or sentinels:// for TLS";
     private static final Pattern FORM =
-            Pattern.compile("(redis|sentinel)://(?:(?<user>[^:@/]*):(?<password>[^@/]*)@)?(?<servers>[^/@]+)"
+            Pattern.compile("(redis|sentinel)(?<tls>s)?://(?:(?<user>[^:@/]*):(?<password>[^@/]*)@)?(?<servers>[^/@]+)"
                     + "(?:/(?<master>[\\w.-]+))?");
 
     public RedisAddress {
@@ -52,7 +58,7 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
 
     /** Reads the setting. It is empty if there is no Redis. An invalid address becomes a fault of the settings. */
     public static Optional<RedisAddress> from(Settings settings) {
-        return settings.secret(KEY).flatMap(url -> {
+        Optional<RedisAddress> address = settings.secret(KEY).flatMap(url -> {
             try {
                 return Optional.of(parse(url));
             } catch (IllegalArgumentException notAllowed) {
@@ -60,6 +66,13 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
                 return Optional.empty();
             }
         });
+        Optional<Path> authorities = settings.readableFile(CA_KEY);
+        if (authorities.isPresent() && address.filter(RedisAddress::tls).isEmpty()) {
+            settings.fault(
+                    CA_KEY, "is '" + authorities.get() + "', so " + KEY + " must start with rediss:// or sentinels://");
+        }
+        return address.map(
+                url -> new RedisAddress(url.servers, url.master, url.user, url.password, url.tls, authorities));
     }
 
     /**
@@ -92,7 +105,9 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
                 servers,
                 master == null ? "" : master,
                 decoded(matcher.group("user")),
-                decoded(matcher.group("password")));
+                decoded(matcher.group("password")),
+                matcher.group("tls") != null,
+                Optional.empty());
     }
 
     private static String decoded(@Nullable String part) {
@@ -110,7 +125,12 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
             Collections.rotate(ordered, -failedAttempts);
             options.getNetClientOptions().setConnectTimeout(SENTINEL_CONNECT_MILLIS);
         }
-        ordered.forEach(server -> options.addConnectionString("redis://" + server));
+        if (tls) {
+            options.getNetClientOptions().setSsl(true).setHostnameVerificationAlgorithm("HTTPS");
+            authorities.ifPresent(file ->
+                    options.getNetClientOptions().setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
+        }
+        ordered.forEach(server -> options.addConnectionString((tls ? "rediss://" : "redis://") + server));
         if (!password.isEmpty()) {
             options.setPassword(password);
         }

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,6 +144,9 @@ public final class RedisLink {
     }
 
     private static String reason(@Nullable Throwable failure) {
+        if (failure instanceof SSLException && failure.getCause() instanceof SSLException cause) {
+            return "the TLS handshake failed: " + reason(cause);
+        }
         return failure == null
                 ? "it is not responding"
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString())

@@ -58,13 +58,13 @@ class CertificateIT {
         install("new", "old");
         assertThat(certificate.update().await()).isFalse();
         assertThat(served(server)).isEqualTo("CN=old");
-        assertThat(telemetry.scrape()).contains("bourse_certificate_broken 1");
+        assertThat(telemetry.scrape()).containsPattern("bourse_certificate_broken.*tls.crt.. 1");
 
         install("new", "new");
         certificate.update().await();
         assertThat(served(server)).isEqualTo("CN=new");
         assertThat(telemetry.scrape())
-                .contains("bourse_certificate_broken 0")
+                .containsPattern("bourse_certificate_broken.*tls.crt.. 0")
                 .containsPattern("bourse_certificate_renewals_total [1-9]");
     }
 

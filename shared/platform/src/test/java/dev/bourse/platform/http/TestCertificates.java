@@ -26,6 +26,8 @@ public final class TestCertificates {
                 name,
                 "-dname",
                 "CN=" + name,
+                "-ext",
+                "SAN=dns:" + name + (name.equals("localhost") ? ",ip:127.0.0.1" : ""),
                 "-keyalg",
                 "EC",
                 "-storetype",

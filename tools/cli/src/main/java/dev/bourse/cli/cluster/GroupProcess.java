@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class GroupProcess {
     private static final Pattern MANAGEMENT = Pattern.compile(", management at (http://\\S+)");
     private static final Pattern UP = Pattern.compile("\\bup after \\d+ ms\\b");
-    private static final Pattern PAGE = Pattern.compile("(?:serving the web UI|Bourse is) at (http://[^/\\s]+)");
+    private static final Pattern PAGE = Pattern.compile("(?:serving the web UI|Bourse is) at (https?://[^/\\s]+)");
     private static final int LAST_LINES = 40;
     private static final long LAST_LINES_MILLIS = 1_000;
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);

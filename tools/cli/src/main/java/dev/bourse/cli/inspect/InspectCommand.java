@@ -184,6 +184,7 @@ public final class InspectCommand implements Callable<Integer>, RunsGroups {
     private static Map<String, String> isolation() {
         Map<String, String> values = new LinkedHashMap<>();
         values.put("redis.url", "");
+        values.put("redis.tls-ca", "");
         values.put("cluster.join", "false");
         values.put("cluster.members", "");
         values.put("sessions.gateway", "none");

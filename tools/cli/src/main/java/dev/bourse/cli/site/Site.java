@@ -10,6 +10,7 @@ import dev.bourse.platform.config.CommandSettings;
 import dev.bourse.platform.config.MarketFile;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.servers.EmbeddedPostgres;
 import java.nio.file.Files;
@@ -63,6 +64,10 @@ public record Site(
             MarketOptions.FILE,
             "calendar",
             "data.universe",
+            "data.tls-certificate",
+            "data.tls-key",
+            "web.tls-certificate",
+            "web.tls-key",
             "cluster.config",
             "classification.range-payload",
             "classification.crossover-payload",

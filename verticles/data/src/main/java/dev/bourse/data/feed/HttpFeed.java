@@ -4,6 +4,8 @@ import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Certificate;
+import dev.bourse.platform.http.CertificateFiles;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.http.HttpOptions;
@@ -16,6 +18,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts ticks as NDJSON at {@code POST /v1/ticks}, see {@code docs/reference/protocol/http-feed.md}. */
@@ -25,6 +28,8 @@ public final class HttpFeed extends LiveFeed {
     private final PendingRequests pendingRequests = new PendingRequests();
     private final Limits limits;
     private HostPort address = ADDRESS;
+    private Optional<CertificateFiles> tls = Optional.empty();
+    private Optional<Certificate> certificate = Optional.empty();
     private Tokens tokens = Tokens.parse("");
     private HttpOptions http = HttpOptions.from(Settings.of(Map.of()));
     private @Nullable HttpServer server;
@@ -62,6 +67,7 @@ public final class HttpFeed extends LiveFeed {
     public void configure(Settings settings) {
         super.configure(settings);
         address = settings.address("data.http.address", ADDRESS);
+        tls = CertificateFiles.from(settings, "data");
         tokens = NetworkFeeds.tokens(settings, "data.http.tokens", "data.http.address", address);
         http = HttpOptions.from(settings);
     }
@@ -83,8 +89,10 @@ public final class HttpFeed extends LiveFeed {
         router.route()
                 .handler(request ->
                         new HttpTickRequest(this, request, records, tokens, limits.bodyBytes(), roomMillis).begin());
-        return new HttpListener(vertx, "data.http", options, http)
-                .addressSetting("data.http.address")
+        HttpListener listener = new HttpListener(vertx, "data.http", options, http);
+        certificate = tls.map(files -> files.open(vertx, feedContext.node().telemetry()));
+        certificate.ifPresent(listener::certificate);
+        return listener.addressSetting("data.http.address")
                 .clock(clock)
                 .guard(guard)
                 .start(router)
@@ -109,6 +117,7 @@ public final class HttpFeed extends LiveFeed {
             return Future.succeededFuture();
         }
         context().node().vertx().cancelTimer(timer);
+        certificate.ifPresent(Certificate::close);
         return listening.close();
     }
 

@@ -5,17 +5,22 @@ import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.http.Certificate;
+import dev.bourse.platform.http.CertificateFiles;
 import dev.bourse.platform.http.Tokens;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.ServerSSLOptions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +36,8 @@ public final class TcpFeed extends LiveFeed {
     private final Map<String, TcpConnection> byVendor = new HashMap<>();
     private final Limits limits;
     private HostPort address = ADDRESS;
+    private Optional<CertificateFiles> tls = Optional.empty();
+    private Optional<Certificate> certificate = Optional.empty();
     private Tokens tokens = Tokens.parse("");
     private long timer = -1;
     private @Nullable NetServer server;
@@ -64,23 +71,33 @@ public final class TcpFeed extends LiveFeed {
     public void configure(Settings settings) {
         super.configure(settings);
         address = settings.address("data.tcp.address", ADDRESS);
+        tls = CertificateFiles.from(settings, "data");
         tokens = NetworkFeeds.tokens(settings, "data.tcp.tokens", "data.tcp.address", address);
     }
 
     @Override
     public Future<Void> start(FeedContext feedContext) {
         records = open(feedContext, tokens.vendors(), Duration.ZERO);
+        Vertx vertx = feedContext.node().vertx();
+        NetServerOptions options =
+                new NetServerOptions().setHost(address.host()).setPort(address.port());
+        certificate = tls.map(files -> files.open(vertx, feedContext.node().telemetry()));
+        return certificate
+                .map(files -> files.load()
+                        .compose(keys -> listen(vertx, options.setSsl(true).setKeyCertOptions(keys)))
+                        .onSuccess(listening -> files.renew(listening, new ServerSSLOptions())))
+                .orElseGet(() -> listen(vertx, options))
+                .mapEmpty();
+    }
+
+    private Future<NetServer> listen(Vertx vertx, NetServerOptions options) {
         long checkMillis = Math.min(IDLE_MILLIS, limits.lineTimeout().toMillis()) / 4;
-        timer = feedContext.node().vertx().setPeriodic(checkMillis, check -> closeSlow());
-        NetServer listening = feedContext
-                .node()
-                .vertx()
-                .createNetServer(new NetServerOptions().setHost(address.host()).setPort(address.port()));
+        timer = vertx.setPeriodic(checkMillis, check -> closeSlow());
+        NetServer listening = vertx.createNetServer(options);
         server = listening;
         return listening
                 .connectHandler(this::connected)
                 .listen()
-                .<Void>mapEmpty()
                 .recover(cause -> Future.failedFuture(
                         StartFailure.cannotListen("data.tcp.address", address.host(), address.port(), cause)));
     }
@@ -99,6 +116,7 @@ public final class TcpFeed extends LiveFeed {
             return Future.succeededFuture();
         }
         context().node().vertx().cancelTimer(timer);
+        certificate.ifPresent(Certificate::close);
         return listening.close();
     }
 
