@@ -10,8 +10,12 @@ import dev.bourse.classification.builtin.RangeEngine;
 import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.management.ScanDeployer;
+import dev.bourse.platform.survey.SurveyQuery;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -21,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +93,40 @@ class EngineContainmentIT {
                     .startsWith("failing\nfailed on 3 states of S0, ")
                     .endsWith("ArithmeticException: / by zero");
         }
+    }
+
+    @Test
+    void aDeployedScanRunsBesideABuiltInEngineAndIsPublishedOnlyOnRequest() throws IOException {
+        try (TestNode node = cluster.start("classification")) {
+            deploy(node, "range", "1m");
+            connect(node, 1);
+            send(100);
+            for (boolean publish : List.of(false, true, false)) {
+                ScanDeployer.ask(
+                                node.node().vertx(),
+                                new SurveyQuery.DeployScan("high", "last > 1.1", /* replace= */ false, publish))
+                        .await();
+                await().until(() -> publishedFormulas(node), equalTo(Map.of("range", true, "high", publish)));
+            }
+            await().until(() -> {
+                send(100, 120);
+                return signals("high").stream().anyMatch(signal -> signal.startsWith("MATCH"));
+            });
+        }
+    }
+
+    private static Map<String, Boolean> publishedFormulas(TestNode node) {
+        return node
+                .node()
+                .vertx()
+                .eventBus()
+                .<JsonObject>request(Stage.SIGNALS.query(0), JsonObject.of("op", "members"))
+                .await()
+                .body()
+                .getJsonArray("engines")
+                .stream()
+                .map(engine -> new Api.AnalysisEngine((JsonObject) engine))
+                .collect(Collectors.toMap(Api.AnalysisEngine::engine, Api.AnalysisEngine::publishFormula));
     }
 
     @Test
