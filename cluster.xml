@@ -9,7 +9,8 @@
 
   Only members can connect to the port of members (5701). To use Hazelcast Management Center, start Bourse with the setting
   cluster.management-center=true. Then connect to the cluster "bourse" at 127.0.0.1:5801, from the same machine.
-  This port has no password: every process of the machine can then read and change the data of the cluster.
+  For other machines, set cluster.management-center-host.
+  This port has no password: whoever reaches it can read and change the data of the cluster.
 -->
 <hazelcast xmlns="http://www.hazelcast.com/schema/config"
            xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"

@@ -59,7 +59,7 @@ public record ClusterOptions(
      * @param host the address to listen on and to publish
      * @param port the first port to try
      * @param members addresses of other members, as host or host:port. They override the TCP members
-     * @param managementCenter whether Hazelcast Management Center may connect, from this machine
+     * @param managementCenter the address of the client port for Management Center, or empty for no port
      */
     public record HazelcastOptions(
             Optional<Path> config,
@@ -67,7 +67,7 @@ public record ClusterOptions(
             Optional<String> host,
             Optional<Integer> port,
             List<String> members,
-            boolean managementCenter) {}
+            Optional<String> managementCenter) {}
 
     /** @param join the default of {@code cluster.join} */
     public static ClusterOptions from(Settings settings, boolean join) {
@@ -118,6 +118,17 @@ public record ClusterOptions(
                 settings.text("cluster.host"),
                 port < 0 ? Optional.empty() : Optional.of(port),
                 settings.list("cluster.members", List.of()),
-                settings.flag("cluster.management-center", false));
+                managementCenter(settings));
+    }
+
+    private static Optional<String> managementCenter(Settings settings) {
+        boolean enabled = settings.flag("cluster.management-center", false);
+        Optional<String> host = settings.text("cluster.management-center-host");
+        if (host.isPresent() && !enabled) {
+            settings.fault(
+                    "cluster.management-center-host",
+                    "is '" + host.get() + "', which requires cluster.management-center=true");
+        }
+        return enabled ? Optional.of(host.orElse("127.0.0.1")) : Optional.empty();
     }
 }

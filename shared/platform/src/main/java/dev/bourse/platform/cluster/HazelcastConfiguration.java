@@ -20,10 +20,19 @@ import dev.bourse.platform.cluster.member.ProcessIdentity;
 import dev.bourse.platform.cluster.member.QuorumCheck;
 import dev.bourse.platform.cluster.member.WriteQuorum;
 import dev.bourse.platform.cluster.replay.LogSerializers;
+import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.time.Clock;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates Hazelcast's configuration from {@code cluster.xml} and the options of the cluster. */
 final class HazelcastConfiguration {
+    private static final Logger LOG = LoggerFactory.getLogger(HazelcastConfiguration.class);
+
     /** Prefix of Bourse's maps. The other maps belong to Vert.x. */
     private static final String PREFIX = "bourse.";
 
@@ -44,11 +53,11 @@ final class HazelcastConfiguration {
         hazelcast.name().ifPresent(config::setClusterName);
         LogSerializers.register(config.getSerializationConfig());
         if (!options.join()) {
-            standAlone(config, identity, hazelcast.managementCenter());
+            standAlone(config, identity, hazelcast.managementCenter().isPresent());
         }
         separateEndpoints(config, hazelcast.managementCenter());
         // Only Management Center reads Hazelcast's metrics.
-        config.getMetricsConfig().setEnabled(hazelcast.managementCenter());
+        config.getMetricsConfig().setEnabled(hazelcast.managementCenter().isPresent());
         filterClasses(config);
         configureBackups(config, options.backups());
         requireQuorum(config, quorumCheck, pauseDetector);
@@ -93,10 +102,10 @@ final class HazelcastConfiguration {
     }
 
     /**
-     * Clients cannot connect to the port of the members. If clients are allowed, they have a separate port on loopback.
-     * Hazelcast's open edition only checks the cluster name of a client.
+     * Clients cannot connect to the port of the members. If clients are allowed, they have a separate port. Hazelcast's
+     * open edition only checks the cluster name of a client.
      */
-    private static void separateEndpoints(Config config, boolean clients) {
+    private static void separateEndpoints(Config config, Optional<String> clientHost) {
         NetworkConfig network = config.getNetworkConfig();
         AdvancedNetworkConfig separate = config.getAdvancedNetworkConfig()
                 .setEnabled(true)
@@ -113,10 +122,31 @@ final class HazelcastConfiguration {
                 .setOutboundPorts(network.getOutboundPorts())
                 .setOutboundPortDefinitions(network.getOutboundPortDefinitions());
         separate.setMemberEndpointConfig(members);
-        if (clients) {
+        if (clientHost.isPresent()) {
             separate.setClientEndpointConfig(new ServerSocketEndpointConfig()
                     .setPort(CLIENT_PORT)
-                    .setInterfaces(new InterfacesConfig().setEnabled(true).addInterface("127.0.0.1")));
+                    .setInterfaces(
+                            new InterfacesConfig().setEnabled(true).addInterface(clientAddress(clientHost.get()))));
+        }
+    }
+
+    /** A member advertises this address to clients, so it cannot be a wildcard. */
+    private static String clientAddress(String host) {
+        String error = "cluster.management-center-host must be one of this machine's addresses, but is '" + host + "'";
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            if (address.isAnyLocalAddress() || NetworkInterface.getByInetAddress(address) == null) {
+                throw new StartFailure(error);
+            }
+            if (!address.isLoopbackAddress()) {
+                LOG.warn(
+                        "the Management Center port on {} grants full access to the cluster without a password."
+                                + " Restrict it with a firewall or network policy",
+                        host);
+            }
+            return address.getHostAddress();
+        } catch (IOException unknown) {
+            throw new StartFailure(error, unknown);
         }
     }
 
