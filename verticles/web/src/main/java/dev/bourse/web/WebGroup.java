@@ -88,11 +88,9 @@ public final class WebGroup implements Group {
                 .compose(deployed -> node.vertx().deployVerticle(observer))
                 .onSuccess(deployed -> {
                     port = server.port();
-                    address = "http://" + options.address().withPort(port) + "/";
-                    LOG.info(
-                            "serving the web UI at {} with {} access",
-                            address,
-                            options.access().mode());
+                    address = (options.tls().isPresent() ? "https://" : "http://")
+                            + options.address().withPort(port) + "/";
+                    LOG.info("serving the web UI at {} with {} access", address, options.access().mode());
                 });
     }
 
