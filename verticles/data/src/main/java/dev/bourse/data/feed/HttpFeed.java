@@ -4,6 +4,7 @@ import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AllowedHosts;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.http.HttpOptions;
@@ -15,6 +16,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,10 @@ public final class HttpFeed extends LiveFeed {
         address = settings.address("data.http.address", ADDRESS);
         tokens = NetworkFeeds.tokens(settings, "data.http.tokens", "data.http.address", address);
         http = HttpOptions.from(settings);
+        if (!tokens.isOpen()) {
+            // The host check prevents DNS rebinding, which gains nothing without a token.
+            http = new HttpOptions(new AllowedHosts(List.of("*")), http.proxies());
+        }
     }
 
     @Override

@@ -214,6 +214,25 @@ final class HostileVendorsIT {
     }
 
     @Test
+    void aVendorWithATokenCanUseAnyHostName() {
+        try (Strangers clients = new Strangers(run.http(Map.of("data.http.tokens", "acme=secret")))) {
+            for (String host : List.of("bourse-vendors:9402", "bourse-vendors.a.svc.cluster.local", "feed.example")) {
+                String post = Strangers.head(
+                                        "POST /v1/ticks",
+                                        "Bourse-Vendor: acme",
+                                        "Authorization: Bearer secret",
+                                        "Content-Length: 1")
+                                .replace("localhost", host)
+                        + "\n";
+                assertThat(clients.status(post)).as(host).isEqualTo(200);
+                assertThat(clients.status(post.replace("secret", "guess")))
+                        .as(host)
+                        .isEqualTo(401);
+            }
+        }
+    }
+
+    @Test
     void aPageCannotHideLinesForTheTcpFeedInARequest() {
         try (Strangers page = new Strangers(run.tcp(Map.of(), false))) {
             String lines = "HELLO page\nT 1 1000 ABC 1.5 10\nBYE\n";
