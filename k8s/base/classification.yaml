@@ -69,6 +69,12 @@ spec:
               value: $(POD_IP)
             - name: BOURSE_NODE_NAME
               value: $(POD_NAME)
+            # The overlay must set it: see settings.env.
+            - name: BOURSE_TRADING_ENABLED
+              valueFrom:
+                configMapKeyRef:
+                  name: bourse-settings
+                  key: BOURSE_TRADING_ENABLED
             - name: BOURSE_REDIS_URL
               valueFrom:
                 secretKeyRef:

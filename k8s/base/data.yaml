@@ -69,16 +69,17 @@ spec:
               value: $(POD_IP)
             - name: BOURSE_NODE_NAME
               value: $(POD_NAME)
+            # The overlay must set it: see settings.env.
+            - name: BOURSE_TRADING_ENABLED
+              valueFrom:
+                configMapKeyRef:
+                  name: bourse-settings
+                  key: BOURSE_TRADING_ENABLED
             - name: BOURSE_REDIS_URL
               valueFrom:
                 secretKeyRef:
                   name: bourse-redis
                   key: reader
-            # Address to which the nodes of the exchange send outputs.
-            - name: BOURSE_EXCHANGE_CLIENT_HOST
-              value: $(POD_IP)
-            - name: BOURSE_EXCHANGE_SECRETS
-              value: /etc/bourse-exchange
             - name: BOURSE_MANAGEMENT_TOKEN
               valueFrom:
                 secretKeyRef:
@@ -123,34 +124,17 @@ spec:
               drop:
                 - ALL
           volumeMounts:
-            - name: exchange-secrets
-              mountPath: /etc/bourse-exchange
-              readOnly: true
             - name: analysis
               mountPath: /data
             - name: cluster
               mountPath: /etc/bourse
               readOnly: true
-            - name: memory
-              mountPath: /dev/shm
             - name: temporary
               mountPath: /tmp
       volumes:
-        - name: exchange-secrets
-          secret:
-            secretName: bourse-exchange
-            defaultMode: 0440
-            items:
-              - key: reader
-                path: reader
         - name: cluster
           configMap:
             name: bourse-cluster
-        # Buffers of Aeron.
-        - name: memory
-          emptyDir:
-            medium: Memory
-            sizeLimit: 256Mi
         - name: temporary
           emptyDir:
             sizeLimit: 256Mi

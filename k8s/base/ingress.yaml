@@ -1,9 +1,14 @@
-# One address for the page and the API. Set your host name and certificate here, and the host name in
-# BOURSE_HTTP_ALLOWED_HOSTS of settings.env and trading.env. Without an Ingress, web forwards the same paths.
+# One address for the web UI and the API, which web forwards to admin and history. See "Ingress" in ../README.md.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: bourse
+  # Without WebSockets, all requests of a SockJS session must reach the same pod. Controllers bypass the Service's
+  # sessionAffinity, so they need a cookie. These annotations are for ingress-nginx, and web.yaml has Traefik's.
+  annotations:
+    nginx.ingress.kubernetes.io/affinity: cookie
+    nginx.ingress.kubernetes.io/affinity-mode: persistent
+    nginx.ingress.kubernetes.io/session-cookie-name: bourse-pod
 spec:
   rules:
     - http:
@@ -13,26 +18,5 @@ spec:
             backend:
               service:
                 name: bourse-web
-                port:
-                  name: http
-          - path: /v1/analysis
-            pathType: Prefix
-            backend:
-              service:
-                name: bourse-web
-                port:
-                  name: http
-          - path: /v1/chat
-            pathType: Prefix
-            backend:
-              service:
-                name: bourse-web
-                port:
-                  name: http
-          - path: /v1
-            pathType: Prefix
-            backend:
-              service:
-                name: bourse-gateway
                 port:
                   name: http

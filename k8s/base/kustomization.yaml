@@ -1,3 +1,4 @@
+# The signal service. Exchange overlays build on ../exchange instead.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -7,9 +8,8 @@ resources:
   - state.yaml
   - classification.yaml
   - web.yaml
-  - trading.yaml
-  - exchange.yaml
-  - gateway.yaml
+  - history
+  - admin.yaml
   - ingress.yaml
   - network.yaml
   - monitoring.yaml
@@ -22,9 +22,6 @@ configMapGenerator:
   - name: bourse-settings
     envs:
       - settings.env
-  - name: bourse-trading
-    envs:
-      - trading.env
 labels:
   - pairs:
       app.kubernetes.io/part-of: bourse

@@ -41,7 +41,7 @@ spec:
           endPort: 60999
 ---
 # DNS, and the API server for the list of members. The address of the API server differs between clusters, so only its
-# ports are set. Port 443 also serves the webhooks of alerts, which the gateway itself keeps out of private networks.
+# ports are set. Port 443 also serves the webhooks of alerts, which admin itself keeps out of private networks.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -134,26 +134,24 @@ spec:
             matchExpressions:
               - key: app.kubernetes.io/component
                 operator: In
-                values: ["gateway", "marketdata", "history", "reporting"]
+                values: ["admin", "gateway", "marketdata", "history", "reporting"]
       ports:
         - protocol: TCP
           port: http
 ---
-# The gateway reads the books of other venues from web, and has its alerts checked there.
+# PostgreSQL. Its address differs between clusters, so only its port is set.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: bourse-routing
+  name: bourse-database
 spec:
   podSelector:
-    matchLabels:
-      app.kubernetes.io/component: gateway
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values: ["admin", "gateway", "web"]
   policyTypes: ["Egress"]
   egress:
-    - to:
-        - podSelector:
-            matchLabels:
-              app.kubernetes.io/component: web
-      ports:
+    - ports:
         - protocol: TCP
-          port: http
+          port: 5432

@@ -70,6 +70,12 @@ spec:
               value: $(POD_IP)
             - name: BOURSE_NODE_NAME
               value: $(POD_NAME)
+            # The overlay must set it: see settings.env.
+            - name: BOURSE_TRADING_ENABLED
+              valueFrom:
+                configMapKeyRef:
+                  name: bourse-settings
+                  key: BOURSE_TRADING_ENABLED
             - name: BOURSE_REDIS_URL
               valueFrom:
                 secretKeyRef:
@@ -91,6 +97,13 @@ spec:
               value: 0.0.0.0
             - name: BOURSE_WEB_PORT
               value: "8080"
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            # Adds the DNS names of the Service.
+            - name: BOURSE_HTTP_ALLOWED_HOSTS
+              value: $(BOURSE_HTTP_ALLOWED_HOSTS),bourse-web,bourse-web.$(NAMESPACE),bourse-web.$(NAMESPACE).svc,bourse-web.$(NAMESPACE).svc.cluster.local
           ports:
             - name: cluster
               containerPort: 5701
@@ -155,6 +168,10 @@ metadata:
   name: bourse-web
   labels:
     app.kubernetes.io/component: web
+  annotations:
+    traefik.ingress.kubernetes.io/service.sticky.cookie: "true"
+    traefik.ingress.kubernetes.io/service.sticky.cookie.name: bourse-pod
+    traefik.ingress.kubernetes.io/service.sticky.cookie.httponly: "true"
 spec:
   selector:
     app.kubernetes.io/name: bourse

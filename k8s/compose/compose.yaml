@@ -89,7 +89,8 @@ services:
       - {source: grafana-dashboards, target: /etc/grafana/provisioning/dashboards/bourse.yaml}
     volumes:
       - grafana:/var/lib/grafana
-      - ../monitoring:/etc/bourse-dashboards:ro
+      - ../monitoring:/etc/bourse-dashboards/signals:ro
+      - ../components/exchange/dashboard:/etc/bourse-dashboards/exchange:ro
     restart: unless-stopped
 
 configs:

@@ -4,7 +4,6 @@ kind: Kustomization
 configMapGenerator:
   - name: bourse-dashboards
     files:
-      - exchange.json
       - analysis.json
 generatorOptions:
   disableNameSuffixHash: true

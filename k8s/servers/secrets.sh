@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints all secrets of the overlay 'complete', with random values. Needs openssl.
+# Prints random secrets for an overlay that includes these servers, such as 'complete'. Needs openssl.
 #
 #     sh k8s/servers/secrets.sh | kubectl --namespace=bourse create -f -
 #
@@ -15,6 +15,10 @@ secret exchange
 for name in node gateway reader; do key $name "$(random)"; done
 secret gateway
 key secret "$(random)"
+secret management
+key token "$(random)"
+secret vendors
+key tokens "vendor=$(random)"
 secret operator
 key password "$(openssl rand -hex 16)"
 

@@ -1,4 +1,4 @@
-# Records ticks, signals, trades and books in a volume, and answers queries of past days. One pod writes the files.
+# Records ticks and signals in a volume, and answers queries of past days. One pod writes the files.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -68,6 +68,12 @@ spec:
               value: $(POD_IP)
             - name: BOURSE_NODE_NAME
               value: $(POD_NAME)
+            # The overlay must set it: see settings.env.
+            - name: BOURSE_TRADING_ENABLED
+              valueFrom:
+                configMapKeyRef:
+                  name: bourse-settings
+                  key: BOURSE_TRADING_ENABLED
             - name: BOURSE_REDIS_URL
               valueFrom:
                 secretKeyRef:
@@ -76,21 +82,22 @@ spec:
             # Pods join as lite members without data of the cluster, so they can start and stop at any time.
             - name: HZ_LITEMEMBER_ENABLED
               value: "true"
-            # Address to which the nodes send outputs.
-            - name: BOURSE_EXCHANGE_CLIENT_HOST
-              value: $(POD_IP)
-            - name: BOURSE_EXCHANGE_SECRETS
-              value: /etc/bourse-exchange
             - name: BOURSE_HISTORY_HOST
               value: 0.0.0.0
             - name: BOURSE_HISTORY_PORT
               value: "8094"
             - name: BOURSE_HISTORY_FOLDER
               value: /data/history
-            # The gateway gives its public key and the ended sessions. To trust one key only, set
-            # BOURSE_SESSIONS_GATEWAY_KEY.
+            # Supplies the public key and the revoked sessions. To trust one key only, set BOURSE_SESSIONS_GATEWAY_KEY.
             - name: BOURSE_SESSIONS_GATEWAY
-              value: http://bourse-gateway
+              value: $(BOURSE_WEB_GATEWAY)
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            # Adds the DNS names of the Service.
+            - name: BOURSE_HTTP_ALLOWED_HOSTS
+              value: $(BOURSE_HTTP_ALLOWED_HOSTS),bourse-history,bourse-history.$(NAMESPACE),bourse-history.$(NAMESPACE).svc,bourse-history.$(NAMESPACE).svc.cluster.local
           ports:
             - name: cluster
               containerPort: 5701
@@ -136,34 +143,17 @@ spec:
               drop:
                 - ALL
           volumeMounts:
-            - name: exchange-secrets
-              mountPath: /etc/bourse-exchange
-              readOnly: true
             - name: cluster
               mountPath: /etc/bourse
               readOnly: true
-            - name: memory
-              mountPath: /dev/shm
             - name: data
               mountPath: /data
             - name: temporary
               mountPath: /tmp
       volumes:
-        - name: exchange-secrets
-          secret:
-            secretName: bourse-exchange
-            defaultMode: 0440
-            items:
-              - key: reader
-                path: reader
         - name: cluster
           configMap:
             name: bourse-cluster
-        # Buffers of Aeron.
-        - name: memory
-          emptyDir:
-            medium: Memory
-            sizeLimit: 256Mi
         - name: temporary
           emptyDir:
             sizeLimit: 2Gi
@@ -190,3 +180,63 @@ spec:
     - name: http
       port: 80
       targetPort: http
+---
+# Requests need an access token.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: bourse-history
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: bourse
+      app.kubernetes.io/component: history
+  policyTypes: ["Ingress"]
+  ingress:
+    - ports:
+        - protocol: TCP
+          port: http
+---
+# These groups poll for revoked sessions every second.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: bourse-sessions
+spec:
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values: ["marketdata", "history"]
+  policyTypes: ["Egress"]
+  egress:
+    - to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values: ["admin", "gateway"]
+      ports:
+        - protocol: TCP
+          port: http
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: bourse-history
+spec:
+  groups:
+    - name: bourse-history
+      rules:
+        # With absent() alone, a deployment in another namespace would hide the loss.
+        - alert: BourseHistoryAbsent
+          expr: |-
+            count by (namespace) (last_over_time(bourse_history_parquet_bytes[1h]))
+              unless count by (namespace) (bourse_history_parquet_bytes)
+              or on () absent(bourse_history_parquet_bytes)
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: no history process is reporting metrics
+            description: Nothing is being recorded, and history can only catch up as far as the replay logs reach. Check the bourse-history pod and its volume.

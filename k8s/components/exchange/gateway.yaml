@@ -108,6 +108,13 @@ spec:
                   name: bourse-operator
                   key: password
                   optional: true
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            # Adds the DNS names of the Service.
+            - name: BOURSE_HTTP_ALLOWED_HOSTS
+              value: $(BOURSE_HTTP_ALLOWED_HOSTS),bourse-gateway,bourse-gateway.$(NAMESPACE),bourse-gateway.$(NAMESPACE).svc,bourse-gateway.$(NAMESPACE).svc.cluster.local
           ports:
             - name: management
               containerPort: 9080

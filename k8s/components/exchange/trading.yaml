@@ -114,23 +114,6 @@ spec:
         - protocol: TCP
           port: management
 ---
-# PostgreSQL. Its address differs between clusters, so only its port is set.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: bourse-database
-spec:
-  podSelector:
-    matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: ["gateway", "web"]
-  policyTypes: ["Egress"]
-  egress:
-    - ports:
-        - protocol: TCP
-          port: 5432
----
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -170,3 +153,22 @@ spec:
     - name: management
       port: 9080
       targetPort: management
+---
+# The gateway reads the books of other venues from web, and has its alerts checked there.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: bourse-routing
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: gateway
+  policyTypes: ["Egress"]
+  egress:
+    - to:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: web
+      ports:
+        - protocol: TCP
+          port: http

@@ -4,3 +4,7 @@ kind: Component
 resources:
   - fix.yaml
   - network.yaml
+configMapGenerator:
+  # Fails the build of an overlay without the exchange.
+  - name: bourse-trading
+    behavior: merge

@@ -4,7 +4,7 @@ apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
   - marketdata.yaml
-  - history.yaml
+  - ../../base/history
   - network.yaml
 configMapGenerator:
   - name: bourse-settings
@@ -17,3 +17,7 @@ patches:
     target:
       kind: Ingress
       name: bourse
+  - path: recording.yaml
+    target:
+      kind: StatefulSet
+      name: bourse-history

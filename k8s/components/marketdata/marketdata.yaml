@@ -97,6 +97,13 @@ spec:
             # Networks of pods usually have no multicast.
             - name: BOURSE_MARKETDATA_MULTICAST
               value: "false"
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            # Adds the DNS names of the Service.
+            - name: BOURSE_HTTP_ALLOWED_HOSTS
+              value: $(BOURSE_HTTP_ALLOWED_HOSTS),bourse-marketdata,bourse-marketdata.$(NAMESPACE),bourse-marketdata.$(NAMESPACE).svc,bourse-marketdata.$(NAMESPACE).svc.cluster.local
           ports:
             - name: cluster
               containerPort: 5701

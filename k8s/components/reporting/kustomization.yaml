@@ -5,6 +5,9 @@ resources:
   - reporting.yaml
   - network.yaml
 configMapGenerator:
+  # Fails the build of an overlay without the exchange.
+  - name: bourse-trading
+    behavior: merge
   - name: bourse-settings
     behavior: merge
     literals:

@@ -93,6 +93,13 @@ spec:
             # The gateway gives its public key, the ended sessions and the accounts of traders.
             - name: BOURSE_SESSIONS_GATEWAY
               value: http://bourse-gateway
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            # Adds the DNS names of the Service.
+            - name: BOURSE_HTTP_ALLOWED_HOSTS
+              value: $(BOURSE_HTTP_ALLOWED_HOSTS),bourse-reporting,bourse-reporting.$(NAMESPACE),bourse-reporting.$(NAMESPACE).svc,bourse-reporting.$(NAMESPACE).svc.cluster.local
           ports:
             - name: management
               containerPort: 9080

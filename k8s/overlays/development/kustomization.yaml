@@ -3,7 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: bourse-development
 resources:
-  - ../../base
+  - ../../exchange
 configMapGenerator:
   - name: bourse-settings
     behavior: merge

@@ -1,5 +1,5 @@
 # Your overlay with none of Bourse's pods, and with jobs that fill its empty stores from the newest backup.
-# See "Restore" in ../../README.md.
+# See "Restoring an exchange" in ../../README.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 # Name your overlay and its namespace here.

@@ -225,7 +225,7 @@ class ReleaseIT {
                 new JsonObject(Files.readString(saved.resolve(manifest.getString("Config")))).getJsonObject("config");
         JsonObject service = compose().getJsonObject("bourse");
         assertThat(manifest.getJsonArray("RepoTags")).containsExactly(service.getString("image"));
-        assertThat(archive.resolve("k8s/base/gateway.yaml")).content().contains("image: " + service.getString("image"));
+        assertThat(archive.resolve("k8s/base/web.yaml")).content().contains("image: " + service.getString("image"));
         assertThat(image.getString("User")).isEqualTo(USER_OF_IMAGE + ":" + USER_OF_IMAGE);
 
         Map<String, String> environment = new HashMap<>();

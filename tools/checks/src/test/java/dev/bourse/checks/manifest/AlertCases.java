@@ -24,8 +24,7 @@ final class AlertCases {
                 continue;
             }
             if (line.startsWith("  ")) {
-                int end = line.indexOf('}') + 1;
-                series.add(Map.of("series", line.substring(2, end), "values", line.substring(end + 1)));
+                series.add(series(line.strip()));
                 continue;
             }
             add(alert, labels, series, fires);
@@ -38,6 +37,12 @@ final class AlertCases {
             }
         }
         add(alert, labels, series, fires);
+    }
+
+    /** Parses {@code NAME{LABELS} VALUES}. */
+    static Map<String, Object> series(String line) {
+        int end = line.indexOf('}') + 1;
+        return Map.of("series", line.substring(0, end), "values", line.substring(end + 1));
     }
 
     /** The alerts that have a case, in their order. */

@@ -15,8 +15,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Alerts use registered metrics and fire when they should. */
@@ -77,12 +80,50 @@ class AlertsIT {
         assertThat(Promtool.run(command.toArray(String[]::new))).isEmpty();
     }
 
+    /** Evaluates all rules of the overlay together. */
+    @ParameterizedTest
+    @CsvSource({"nothing,''", "admin,BourseAdminAbsent", "history,BourseHistoryAbsent", "state,BourseGroupAbsent"})
+    void aSignalServiceAlertsOnlyIfItLosesAGroup(String lost, String alert, @TempDir Path folder) throws IOException {
+        assumeTrue(Promtool.isInstalled(), "promtool is not installed: alerts are not evaluated");
+        write(folder.resolve("rules.yaml"), Map.of("groups", groups(Manifests.render("signals").stream())));
+        List<Map<String, Object>> series = Files.readAllLines(Path.of("src/test/resources/alerts/signals.txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.contains("pod=\"" + lost) ? line.replace("x90", "x80 stale") : line)
+                .map(AlertCases::series)
+                .toList();
+        Map<String, Object> expected = Map.of(
+                "expr", "count by (alertname) (last_over_time(ALERTS{alertstate='firing'}[90m]))",
+                "eval_time", "90m",
+                "exp_samples",
+                        alert.isEmpty()
+                                ? List.of()
+                                : List.of(Map.of("labels", "{alertname='" + alert + "'}", "value", 1)));
+        Map<String, Object> test =
+                Map.of("interval", "1m", "input_series", series, "promql_expr_test", List.of(expected));
+        Path file =
+                write(folder.resolve("test.yaml"), Map.of("rule_files", List.of("rules.yaml"), "tests", List.of(test)));
+
+        assertThat(Promtool.run("test", "rules", file.toString())).isEmpty();
+    }
+
+    @Test
+    void anExchangeHasEveryAlertButThatOfAdmin() throws IOException {
+        assertThat(groups(Manifests.render("production").stream()))
+                .containsExactlyInAnyOrderElementsOf(groups().stream()
+                        .filter(group -> !group.containsValue("bourse-admin"))
+                        .toList());
+    }
+
     private static Path write(Path file, Map<String, Object> document) throws IOException {
         return Files.writeString(file, new Yaml().dump(document));
     }
 
     private static List<Map<String, Object>> groups() throws IOException {
-        return Manifests.base().stream()
+        return groups(Stream.concat(Manifests.base().stream(), Manifests.written("components/exchange").stream()));
+    }
+
+    private static List<Map<String, Object>> groups(Stream<Map<String, Object>> documents) {
+        return documents
                 .filter(document -> YamlValues.text(document, "kind").equals("PrometheusRule"))
                 .flatMap(document -> YamlValues.maps(document, "spec", "groups"))
                 .toList();

@@ -18,8 +18,15 @@ class ApiServerIT {
     void itAcceptsEachOverlayUnderTheStrictestStandardForPods(@TempDir Path folder)
             throws IOException, GeneralSecurityException {
         try (ApiServer server = new ApiServer(folder)) {
-            for (String overlay :
-                    List.of("development", "development-feeds", "staging", "production", "complete", "restore")) {
+            for (String overlay : List.of(
+                    "development",
+                    "development-feeds",
+                    "staging",
+                    "production",
+                    "complete",
+                    "restore",
+                    "signals",
+                    "signals-restore")) {
                 List<Map<String, Object>> documents = Manifests.render(overlay);
                 String namespace = Manifests.namespace(documents);
                 server.kubectl("create", "namespace", namespace);

@@ -27,7 +27,7 @@ class DashboardsIT {
     private static final Pattern HOP = Pattern.compile("hop=~?\"([^\"]+)\"");
 
     @ParameterizedTest
-    @ValueSource(strings = {"exchange", "analysis"})
+    @ValueSource(strings = {"components/exchange/dashboard/exchange", "monitoring/analysis"})
     void everyPanelHasATitleAUnitAndMetricsThatExist(String name) throws IOException {
         Set<String> known = known();
         Set<String> hops = Metric.registered().keySet();
@@ -50,7 +50,7 @@ class DashboardsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"exchange", "analysis"})
+    @ValueSource(strings = {"components/exchange/dashboard/exchange", "monitoring/analysis"})
     void everyQueryIsValidInPrometheus(String name, @TempDir Path folder) throws IOException {
         assumeTrue(Promtool.isInstalled(), "promtool is not installed: queries are not parsed");
         List<Map<String, String>> rules = panels(name).stream()
@@ -66,7 +66,7 @@ class DashboardsIT {
     }
 
     private static List<JsonObject> panels(String name) throws IOException {
-        Path file = Manifests.folder().resolve("monitoring/" + name + ".json");
+        Path file = Manifests.folder().resolve(name + ".json");
         return new JsonObject(Files.readString(file))
                 .getJsonArray("panels").stream().map(JsonObject.class::cast).toList();
     }

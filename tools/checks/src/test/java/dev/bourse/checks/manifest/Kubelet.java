@@ -14,25 +14,21 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Starts containers as their manifests say: with their user, command, variables and mounts, and a root that cannot be
- * written. Bourse comes from the image of the release. The other images are not at hand, so this machine's PostgreSQL
- * and Redis stand in for them.
+ * written. Bourse comes from the image of the release. The other images are not at hand, so this machine's PostgreSQL,
+ * Redis and Python stand in for them.
  */
 final class Kubelet {
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
     private static final List<String> OF_THIS_MACHINE = List.of("/usr", "/bin", "/lib", "/lib64", "/opt", "/var/cache");
 
     private final Path folder;
     private final Path image;
     private final JsonObject imageConfig;
-    private final List<Map<String, Object>> documents;
+    private final PodEnvironment environment;
     private final Set<Path> volumes = new HashSet<>();
     private final String bubblewrap = ApiServer.provide(Programs.BUBBLEWRAP).toString();
 
@@ -42,7 +38,7 @@ final class Kubelet {
      */
     Kubelet(Path folder, Path imageFile, List<Map<String, Object>> documents) throws IOException {
         this.folder = folder;
-        this.documents = documents;
+        environment = new PodEnvironment(documents);
         image = Files.createDirectory(folder.resolve("image"));
         Path saved = Files.createDirectory(folder.resolve("saved"));
         Program.runOrThrow("tar", "-xf", imageFile.toString(), "-C", saved.toString());
@@ -91,11 +87,16 @@ final class Kubelet {
         }
         command.addAll(List.of("--remount-ro", "/", "--chdir", "" + container.getOrDefault("workingDir", "/")));
         List<?> entry = isBourse ? imageConfig.getJsonArray("Entrypoint").getList() : List.of();
-        Map<String, String> variables = new HashMap<>(isBourse ? ofTheImage(container) : ofThisMachine());
-        addVariables(pod, container, variables);
+        Map<String, String> variables = new HashMap<>(isBourse ? ofTheImage() : ofThisMachine());
+        // No control group tells the JVM its memory here.
+        String memory = YamlValues.text(container, "resources", "limits", "memory");
+        variables.put(
+                "BOURSE_JAVA_OPTIONS", String.join(" ", JavaCommand.quick("-XX:MaxRAM=" + memory.replace("i", ""))));
+        variables.putAll(environment.of(pod, container));
         Stream.of((List<?>) container.getOrDefault("command", entry), (List<?>)
                         container.getOrDefault("args", List.of()))
-                .forEach(words -> words.forEach(word -> command.add(expand(word.toString(), variables))));
+                .forEach(
+                        words -> words.forEach(word -> command.add(PodEnvironment.expand(word.toString(), variables))));
 
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
@@ -105,48 +106,19 @@ final class Kubelet {
         return ChildProcess.withoutLog(builder);
     }
 
-    private Map<String, String> ofTheImage(Map<String, Object> container) {
+    private Map<String, String> ofTheImage() {
         Map<String, String> variables = new HashMap<>();
         imageConfig.getJsonArray("Env").stream()
                 .map(line -> line.toString().split("=", 2))
                 .forEach(pair -> variables.put(pair[0], pair[1]));
         // The words before the image's own are programs of this machine.
         variables.merge("PATH", ":/usr/bin", String::concat);
-        // No control group tells the JVM its memory here.
-        String memory = YamlValues.text(container, "resources", "limits", "memory");
-        variables.put(
-                "BOURSE_JAVA_OPTIONS", String.join(" ", JavaCommand.quick("-XX:MaxRAM=" + memory.replace("i", ""))));
         return variables;
     }
 
     private static Map<String, String> ofThisMachine() throws IOException {
         Path postgres = ApiServer.provide(Programs.POSTGRES).toRealPath().getParent();
         return Map.of("PATH", postgres + ":" + ApiServer.provide(Programs.REDIS).getParent() + ":/usr/bin:/bin");
-    }
-
-    private void addVariables(Pod pod, Map<String, Object> container, Map<String, String> variables) {
-        YamlValues.maps(container, "envFrom")
-                .forEach(from -> variables.putAll(data("ConfigMap", YamlValues.text(from, "configMapRef", "name"))));
-        YamlValues.maps(container, "env").forEach(variable -> {
-            String name = YamlValues.text(variable, "name");
-            Map<String, Object> secret = YamlValues.map(variable, "valueFrom", "secretKeyRef");
-            if (variable.containsKey("value")) {
-                variables.put(name, expand(YamlValues.text(variable, "value"), variables));
-            } else if (secret.isEmpty()) {
-                variables.put(name, pod.field(YamlValues.text(variable, "valueFrom", "fieldRef", "fieldPath")));
-            } else {
-                String value = data("Secret", YamlValues.text(secret, "name")).get(YamlValues.text(secret, "key"));
-                if (value != null || !secret.containsKey("optional")) {
-                    variables.put(name, Objects.requireNonNull(value, "there is no secret " + secret));
-                }
-            }
-        });
-    }
-
-    private static String expand(String text, Map<String, String> variables) {
-        return REFERENCE
-                .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(variables.getOrDefault(found.group(1), found.group())));
     }
 
     /** Empties all volumes but the named claims. */
@@ -176,8 +148,8 @@ final class Kubelet {
         own(Files.createDirectory(path), group, "2775");
         Map<String, Object> secret = YamlValues.map(volume, "secret");
         Map<String, String> files = secret.isEmpty()
-                ? data("ConfigMap", YamlValues.text(volume, "configMap", "name"))
-                : data("Secret", YamlValues.text(secret, "secretName"));
+                ? environment.data("ConfigMap", YamlValues.text(volume, "configMap", "name"))
+                : environment.data("Secret", YamlValues.text(secret, "secretName"));
         if (secret.containsKey("items")) {
             Map<String, String> all = Map.copyOf(files);
             files.clear();
@@ -192,16 +164,6 @@ final class Kubelet {
             Files.createSymbolicLink(path.resolve(file.getKey()), path.relativize(hidden));
         }
         return path;
-    }
-
-    private Map<String, String> data(String kind, String name) {
-        Map<String, String> data = new HashMap<>();
-        Manifests.ofKind(documents, kind)
-                .filter(document ->
-                        YamlValues.text(document, "metadata", "name").equals(name))
-                .forEach(document -> YamlValues.map(document, kind.equals("Secret") ? "stringData" : "data")
-                        .forEach((key, value) -> data.put(key, value.toString())));
-        return data;
     }
 
     private static void own(Path path, String group, String mode) throws IOException {

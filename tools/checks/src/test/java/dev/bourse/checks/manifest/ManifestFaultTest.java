@@ -78,7 +78,7 @@ class ManifestFaultTest {
      */
     private static String base(String file, String... change) throws IOException {
         StringBuilder text = new StringBuilder();
-        try (var files = Files.list(Manifests.folder().resolve("base"))) {
+        try (var files = Files.walk(Manifests.folder().resolve("base"))) {
             for (var path : files.filter(one -> one.toString().endsWith(".yaml"))
                     .sorted()
                     .toList()) {

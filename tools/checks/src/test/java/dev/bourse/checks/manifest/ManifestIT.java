@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,13 +30,23 @@ class ManifestIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "complete", "restore"})
+    @ValueSource(
+            strings = {
+                "development",
+                "development-feeds",
+                "staging",
+                "production",
+                "complete",
+                "restore",
+                "signals",
+                "signals-restore"
+            })
     void everyFieldOfARenderedOverlayIsKnown(String overlay) {
         assertThat(rendered(overlay)).hasSizeGreaterThan(15).allSatisfy(ManifestIT::hasKnownFieldsOnly);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "complete"})
+    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "complete", "signals"})
     void everyReferenceOfARenderedOverlayIsValid(String overlay) {
         assertThat(ManifestReferences.faults(rendered(overlay))).isEmpty();
     }
@@ -43,6 +55,28 @@ class ManifestIT {
     @ValueSource(strings = {"development", "development-feeds", "staging", "production"})
     void everyGroupHasASecurityContextProbesResourcesAndADisruptionBudget(String overlay) {
         assertThat(Workloads.faults(rendered(overlay), GROUPS)).isEmpty();
+    }
+
+    @Test
+    void theSignalServiceHasSixGroupsAndNothingOfTheExchange() {
+        List<Map<String, Object>> documents = rendered("signals");
+        assertThat(Workloads.replicas(documents))
+                .isEqualTo(Map.of("data", 3, "state", 3, "classification", 3, "web", 3, "history", 1, "admin", 2));
+        assertThat(Workloads.faults(documents, List.of("data", "state", "classification", "web", "admin")))
+                .isEmpty();
+        assertThat(documents.toString()).doesNotContain("bourse-exchange", "bourse-trading", "BOURSE_EXCHANGE");
+        assertThat(Workloads.replicas(rendered("signals-restore")).values()).containsOnly(0);
+    }
+
+    @Test
+    void theOptionalComponentsAreValid(@TempDir Path folder) throws IOException {
+        List<Map<String, Object>> documents = Manifests.renderCustom(folder, """
+            resources: [K8S/overlays/signals]
+            components: [K8S/components/python, K8S/components/management-center]
+            """);
+        assertThat(documents).allSatisfy(ManifestIT::hasKnownFieldsOnly);
+        assertThat(ManifestReferences.faults(documents)).isEmpty();
+        assertThat(Workloads.faults(documents, List.of())).isEmpty();
     }
 
     @Test
@@ -61,7 +95,7 @@ class ManifestIT {
      * update or a drain.
      */
     @ParameterizedTest
-    @ValueSource(strings = {"staging", "production"})
+    @ValueSource(strings = {"staging", "production", "signals"})
     void aMinorityOfMembersStopsAndOnePodOfEachGroupCanBeReplaced(String overlay) {
         List<Map<String, Object>> documents = rendered(overlay);
         Map<String, Integer> replicas = dataMembers(documents);
@@ -71,7 +105,7 @@ class ManifestIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "complete"})
+    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "complete", "signals"})
     void theQuorumAndTheColdStartCountEveryMemberWithData(String overlay) {
         List<Map<String, Object>> documents = rendered(overlay);
         int members = dataMembers(documents).values().stream()
@@ -82,9 +116,10 @@ class ManifestIT {
     }
 
     /** Assumes the worst placement that the scheduler allows, and that the oldest member is lost. */
-    @Test
-    void productionSurvivesTheLossOfAnyZone() {
-        List<Map<String, Object>> documents = rendered("production");
+    @ParameterizedTest
+    @ValueSource(strings = {"production", "signals"})
+    void anOverlaySurvivesTheLossOfAnyZone(String overlay) {
+        List<Map<String, Object>> documents = rendered(overlay);
         Map<String, Integer> survivors = Workloads.replicas(documents);
         for (Map<String, Object> workload : Workloads.of(documents)) {
             survivors.computeIfPresent(group(workload), (group, pods) -> pods - mostInOneZone(workload, pods));
@@ -94,8 +129,10 @@ class ManifestIT {
 
         assertThat(survivors)
                 .allSatisfy((group, pods) -> assertThat(pods).as(group).isPositive());
-        assertThat(survivors.get("exchange"))
-                .isGreaterThan(Integer.parseInt(setting(documents, "BOURSE_EXCHANGE_MEMBERS")) / 2);
+        if (overlay.equals("production")) {
+            assertThat(survivors.get("exchange"))
+                    .isGreaterThan(Integer.parseInt(setting(documents, "BOURSE_EXCHANGE_MEMBERS")) / 2);
+        }
         survivors.keySet().retainAll(dataMembers(documents).keySet());
         assertThat(survivors.values().stream().mapToInt(Integer::intValue).sum())
                 .isGreaterThan(Integer.parseInt(setting(documents, "BOURSE_CLUSTER_SIZE")) / 2)
@@ -151,7 +188,7 @@ class ManifestIT {
 
     /** Every process starts from the configuration in Redis. */
     @ParameterizedTest
-    @ValueSource(strings = {"development", "development-feeds", "staging", "production"})
+    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "signals"})
     void everyPodHasTheAddressOfRedisFromASecret(String overlay) {
         assertThat(Workloads.of(rendered(overlay)))
                 .allSatisfy(workload -> assertThat(Workloads.containers(workload))

@@ -1,5 +1,7 @@
 package dev.bourse.checks.manifest;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.bourse.checks.Repository;
 import dev.bourse.platform.process.Program;
 import dev.bourse.programs.Installer;
@@ -43,16 +45,31 @@ final class Manifests {
     }
 
     private static String text(String overlay) {
-        return Program.runOrThrow(
-                KUBECTL.orElseThrow().toString(),
-                "kustomize",
-                folder().resolve("overlays").resolve(overlay).toString());
+        return kustomize(folder().resolve("overlays").resolve(overlay));
+    }
+
+    /** Renders a user's overlay, in which {@code K8S} stands for the directory of the manifests. */
+    static List<Map<String, Object>> renderCustom(Path directory, String kustomization) throws IOException {
+        String manifests =
+                directory.toRealPath().relativize(folder().toRealPath()).toString();
+        Files.writeString(directory.resolve("kustomization.yaml"), kustomization.replace("K8S", manifests));
+        return documents(kustomize(directory));
+    }
+
+    private static String kustomize(Path directory) {
+        assumeTrue(canRender(), "kubectl is not installed: overlays are not rendered");
+        return Program.runOrThrow(KUBECTL.orElseThrow().toString(), "kustomize", directory.toString());
     }
 
     /** The base as written, without generated ConfigMaps and without the changes of overlays. */
     static List<Map<String, Object>> base() throws IOException {
+        return written("base");
+    }
+
+    /** The objects in a directory and its subdirectories. */
+    static List<Map<String, Object>> written(String directory) throws IOException {
         List<Map<String, Object>> documents = new ArrayList<>();
-        try (var files = Files.list(folder().resolve("base"))) {
+        try (var files = Files.walk(folder().resolve(directory))) {
             for (Path file : files.filter(path -> path.toString().endsWith(".yaml"))
                     .sorted()
                     .toList()) {

@@ -1,12 +1,16 @@
 package dev.bourse.checks.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,11 +86,71 @@ class NetworkPoliciesIT {
     @ParameterizedTest
     @ValueSource(strings = {"staging", "production"})
     void eachPortIsOpenOnlyForTheGroupsThatNeedIt(String overlay) {
-        assumeTrue(Manifests.canRender(), "kubectl is not installed: overlays are not rendered");
         List<Map<String, Object>> documents = Manifests.render(overlay);
+        assertThat(open(documents, Workloads.of(documents), PORTS))
+                .containsExactlyInAnyOrderElementsOf(EXPECTED.lines().toList());
+    }
+
+    @Test
+    void theSignalServiceAndItsBackupReachOnlyWhatTheyNeed() {
+        List<Map<String, Object>> documents = Manifests.render("signals");
+        List<Map<String, Object>> workloads = new ArrayList<>(Workloads.of(documents));
+        workloads.add(YamlValues.map(Manifests.named(documents, "CronJob", "bourse-backup"), "spec", "jobTemplate"));
+        List<Port> ports = List.of(
+                new Port("grid", "TCP", 5_701, "state backup"),
+                new Port("event bus", "TCP", 40_000, "admin"),
+                new Port("clients", "TCP", 5_801, "state"),
+                new Port("vendors", "TCP", 9_402, "data"),
+                new Port("http", "TCP", 8_080, "web"),
+                new Port("http", "TCP", 8_090, "admin"),
+                new Port("http", "TCP", 8_094, "history"),
+                new Port("metrics", "TCP", 9_080, "admin"),
+                new Port("PostgreSQL", "TCP", 5_432, SERVERS),
+                new Port("HTTPS", "TCP", 443, SERVERS));
+        String members = "admin backup classification data history state web";
+
+        assertThat(open(documents, workloads, ports))
+                .containsExactly(
+                        "state grid: " + members,
+                        "backup grid: " + members,
+                        "admin event bus: " + members,
+                        "web http: (anywhere) (monitoring)",
+                        "admin http: history web",
+                        "history http: (anywhere) (monitoring) web",
+                        "admin metrics: (monitoring)",
+                        "(servers) PostgreSQL: (anywhere) (monitoring) admin backup web",
+                        "(servers) HTTPS: (anywhere) (monitoring) " + members);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"signals", "production"})
+    void onlyManagementCenterReachesTheClientPorts(String overlay, @TempDir Path folder) throws IOException {
+        assertThat(Manifests.render(overlay).toString()).doesNotContain("MANAGEMENT_CENTER");
+        List<Map<String, Object>> documents = Manifests.renderCustom(
+                folder, "{resources: [K8S/overlays/" + overlay + "], components: [K8S/components/management-center]}");
+        NetworkPolicies.Endpoint center = NetworkPolicies.Endpoint.inNamespace("management-center");
+
+        assertThat(open(
+                        documents,
+                        Workloads.of(documents),
+                        List.of(new Port("clients", "TCP", 5_801, "data state web"))))
+                .isEmpty();
+        assertThat(Workloads.of(documents)).allSatisfy(workload -> {
+            Map<String, String> variables = new PodEnvironment(documents).withoutSecrets(workload);
+            assertThat(variables.get("BOURSE_CLUSTER_MANAGEMENT_CENTER_HOST"))
+                    .isEqualTo(variables.get("BOURSE_CLUSTER_HOST"));
+            assertThat(new NetworkPolicies(documents)
+                            .allows(center, NetworkPolicies.Endpoint.of(workload), "TCP", 5_801))
+                    .isEqualTo(variables.containsKey("BOURSE_CLUSTER_HOST"));
+        });
+    }
+
+    /** A line for each open port, with its allowed senders. */
+    private static List<String> open(
+            List<Map<String, Object>> documents, List<Map<String, Object>> workloads, List<Port> ports) {
         NetworkPolicies policies = new NetworkPolicies(documents);
         Map<String, NetworkPolicies.Endpoint> endpoints = new TreeMap<>();
-        for (Map<String, Object> workload : Workloads.of(documents)) {
+        for (Map<String, Object> workload : workloads) {
             endpoints.put(
                     YamlValues.text(Workloads.podLabels(workload), "app.kubernetes.io/component"),
                     NetworkPolicies.Endpoint.of(workload));
@@ -97,7 +161,7 @@ class NetworkPoliciesIT {
 
         endpoints.put(SERVERS, NetworkPolicies.Endpoint.inNamespace("servers"));
 
-        List<String> open = PORTS.stream()
+        return ports.stream()
                 .flatMap(port -> List.of(port.groups().split(" ")).stream().map(group -> {
                     NetworkPolicies.Endpoint receiver = endpoints.get(group);
                     assertThat(receiver).as(group).isNotNull();
@@ -110,6 +174,5 @@ class NetworkPoliciesIT {
                 }))
                 .filter(line -> !line.endsWith(": "))
                 .toList();
-        assertThat(open).containsExactlyInAnyOrderElementsOf(EXPECTED.lines().toList());
     }
 }

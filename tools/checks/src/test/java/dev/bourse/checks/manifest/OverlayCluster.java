@@ -11,13 +11,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  */
 final class OverlayCluster implements AutoCloseable {
     private static final String ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/";
-    /** Their settings count them. Of any other workload, one pod is enough. */
-    private static final List<String> WITH_ALL_PODS = List.of("exchange", "data", "state", "classification");
+    /** Their settings count them, or they share a database. Of any other workload, one pod is enough. */
+    private static final List<String> WITH_ALL_PODS = List.of("exchange", "data", "state", "classification", "admin");
 
     private final List<Map<String, Object>> documents;
     private final String namespace;
@@ -106,9 +106,10 @@ final class OverlayCluster implements AutoCloseable {
                 .sorted(Comparator.comparing(pod -> !isServer(pod)))
                 .toList();
         for (Pod pod : serversFirst) {
-            running.put(pod, start(pod, pod.containers().getFirst()));
-            // The first web pod begins before any member with data, and answers only when there is one.
-            if (!pod.name().startsWith("bourse-web")) {
+            YamlValues.maps(pod.spec(), "initContainers").forEach(container -> complete(pod, container));
+            running.put(pod, start(pod, pod.container()));
+            // Admin and web start before any member with data, and respond only when there is one.
+            if (!pod.name().matches("bourse-(admin|web)-.*")) {
                 awaitProbe(pod, isServer(pod) ? "readinessProbe" : "startupProbe");
             } else {
                 await().pollInterval(Polling.SLOW).until(() -> log(pod).contains("waiting for a cluster member"));
@@ -118,19 +119,35 @@ final class OverlayCluster implements AutoCloseable {
     }
 
     /** Runs the containers of a job one after the other, and returns what they have printed. */
-    String run(String name, Map<String, Object> job) throws IOException, InterruptedException {
+    String run(String name, Map<String, Object> job) {
         Pod pod = new Pod(name, 0, network.addPod(), YamlValues.map(job, "spec", "template"), List.of());
-        for (Map<String, Object> container : pod.containers()) {
+        pod.containers().forEach(container -> complete(pod, container));
+        return log(pod);
+    }
+
+    /** Runs a script with a pod's variables, volumes and address, as {@code kubectl exec} does. */
+    void exec(String name, String script) {
+        Pod pod = pods.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Map<String, Object> container = pod.container();
+        container.putAll(Map.of("command", List.of("/bin/sh", "-ec", script), "args", List.of()));
+        complete(pod, container);
+    }
+
+    private void complete(Pod pod, Map<String, Object> container) {
+        try {
             Process process = start(pod, container);
             try {
-                assertThat(process.waitFor(10, TimeUnit.MINUTES) ? process.exitValue() : -1)
-                        .as(() -> log(pod))
-                        .isZero();
+                await().atMost(Duration.ofMinutes(10)).until(() -> !process.isAlive());
+                assertThat(process.exitValue()).as(() -> log(pod)).isZero();
             } finally {
                 kill(process);
             }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
-        return log(pod);
     }
 
     private void killPods() {
@@ -167,6 +184,10 @@ final class OverlayCluster implements AutoCloseable {
 
     private void serve(Map<String, Object> service) {
         if (YamlValues.text(service, "spec", "clusterIP").equals("None")) {
+            pods.stream()
+                    .filter(pod -> pod.isSelectedBy(service))
+                    .findFirst()
+                    .ifPresent(pod -> addresses.put(YamlValues.text(service, "metadata", "name"), pod.address()));
             return;
         }
         pods.stream().filter(pod -> pod.isSelectedBy(service)).findFirst().ifPresent(pod -> {
@@ -208,7 +229,7 @@ final class OverlayCluster implements AutoCloseable {
     }
 
     private void awaitProbe(Pod pod, String probe) {
-        Map<String, Object> container = pod.containers().getFirst();
+        Map<String, Object> container = pod.container();
         Map<String, Object> http = YamlValues.map(container, probe, "httpGet");
         // A server's first port is open when it is ready.
         String port = http.isEmpty()

@@ -26,6 +26,11 @@ record Pod(String name, int index, String address, Map<String, Object> template,
                 .toList();
     }
 
+    /** The container that keeps running. */
+    Map<String, Object> container() {
+        return containers().getLast();
+    }
+
     int port(String portName) {
         return containers().stream()
                 .flatMap(container -> YamlValues.maps(container, "ports"))

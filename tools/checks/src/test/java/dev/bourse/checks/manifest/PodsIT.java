@@ -9,10 +9,12 @@ import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.platform.process.Program;
 import dev.bourse.platform.time.Polling;
 import dev.bourse.programs.Programs;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Starts each workload of an overlay with its own command, settings and mounts, follows the tutorial of a real market
- * to its first trade, and runs the jobs that back up and restore. Needs root. After a failure, the pods' logs stay in
- * the folder.
+ * to its first trade or feeds a signal service, and runs the jobs that back up and restore. Needs root. After a
+ * failure, the pods' logs stay in the folder.
  */
 @Tag("long")
 class PodsIT {
@@ -51,6 +54,14 @@ class PodsIT {
         as $OPERATOR "$API/reports/trades?format=json" | jq -c '[.rows[].account]'
         """;
 
+    private static final String IMPORT_AND_DEPLOY = """
+        printf 'date,symbol,open,high,low,close,volume\\n' > days.csv
+        printf '2026-02-%s,ACME,100,101,99,99.75,1000\\n' 25 26 27 >> days.csv
+        BOURSE_HEAP=512m bourse history import days.csv --folder=/data/history --calendar=$BOURSE_CALENDAR
+        printf 'INPUTS = ["last"]\\nCLASSES = ["LOW", "HIGH"]\\ndef classify(state): return "HIGH"\\n' > mine.py
+        BOURSE_REDIS_URL=$DEFAULT_USER bourse engine put mine mine.py
+        """;
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
@@ -58,13 +69,9 @@ class PodsIT {
     @ValueSource(strings = {"complete", "production"})
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void thePodsOfAnOverlayTakeAnOrderAndBackItUp(String overlay) throws Exception {
-        assumeTrue(PodNetwork.isPossible(), "pods need network namespaces, which only root can create");
-        Optional<Path> image = image();
-        assumeTrue(image.isPresent(), "there is no image: ./bourse release makes it");
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        List<Map<String, Object>> documents = withServersSecretsAndAMarket(overlay);
+        List<Map<String, Object>> documents = withServersSecretsAndAMarket(overlay, Manifests.render(overlay));
 
-        try (OverlayCluster cluster = new OverlayCluster(folder, image.get(), documents)) {
+        try (OverlayCluster cluster = cluster(documents)) {
             cluster.apply();
             cluster.startPods();
             String api = "http://" + cluster.address("bourse-web") + "/v1";
@@ -92,9 +99,110 @@ class PodsIT {
         }
     }
 
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void theSignalServiceIsPrivateAndSurvivesARestore() throws Exception {
+        List<Map<String, Object>> documents = withServersSecretsAndAMarket(
+                "signals",
+                Manifests.renderCustom(
+                        folder, "{resources: [K8S/overlays/signals], components: [K8S/components/python]}"));
+        try (OverlayCluster cluster = cluster(documents)) {
+            cluster.apply();
+            cluster.startPods();
+            cluster.exec(
+                    "bourse-history-0",
+                    "DEFAULT_USER=" + secret(documents, "redis", "default") + "\n" + IMPORT_AND_DEPLOY);
+            awaitAnswer(
+                    "http://" + cluster.address("bourse-admin-0") + ":9080/metrics",
+                    "bourse_gateway_database_connected");
+            awaitAnswer(
+                    "http://" + cluster.address("bourse-history-0") + ":9080/metrics", "bourse_history_parquet_bytes");
+
+            String operator = logIn(cluster, documents);
+            await().pollInterval(Polling.SLOW).untilAsserted(() -> {
+                assertThat(postTick(cluster, documents, "TULIP")).contains("\"accepted\":1");
+                assertThat(callApi(cluster, "/analysis/signals?engine=mine", "-H", operator))
+                        .contains("HIGH");
+            });
+            assertThat(postTick(cluster, documents, "ACME")).contains("\"accepted\":1");
+            assertThat(postTick(cluster, documents, "UNLISTED")).contains("\"rejected\":1");
+            assertOnlyUsersSeeTheState(cluster, operator);
+
+            Map<String, Object> backup = Manifests.named(documents, "CronJob", "bourse-backup");
+            assertThat(cluster.run("backup", YamlValues.map(backup, "spec", "jobTemplate")))
+                    .doesNotContain("lacks");
+            cluster.loseAllBut("bourse-backup");
+            cluster.run("restore", Manifests.named(Manifests.render("signals-restore"), "Job", "bourse-restore"));
+            cluster.startPods();
+
+            assertOnlyUsersSeeTheState(cluster, logIn(cluster, documents));
+            await().pollInterval(Polling.SLOW)
+                    .untilAsserted(() ->
+                            assertThat(postTick(cluster, documents, "ACME")).contains("\"accepted\":1"));
+        }
+    }
+
+    /** The state has the live price, and the previous close from the import. */
+    private static void assertOnlyUsersSeeTheState(OverlayCluster cluster, String authorization) {
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() -> assertThat(callApi(cluster, "/analysis/states/ACME", "-H", authorization))
+                        .contains("103.25", "99.75"));
+        assertThat(callApi(cluster, "/analysis/states/ACME", "-i")).startsWith("HTTP/1.1 401");
+    }
+
+    /** Returns the operator's Authorization header. */
+    private static String logIn(OverlayCluster cluster, List<Map<String, Object>> documents) {
+        String login = JsonObject.of("user", "operator", "password", secret(documents, "operator", "password"))
+                .encode();
+        String session = await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> callApi(cluster, "/session", "-H", "Content-Type: application/json", "-d", login),
+                        response -> response.contains("accessToken"));
+        return "Authorization: Bearer " + new JsonObject(session).getString("accessToken");
+    }
+
+    private static String postTick(OverlayCluster cluster, List<Map<String, Object>> documents, String symbol) {
+        String token = secret(documents, "vendors", "tokens").replace("vendor=", "");
+        JsonObject tick =
+                JsonObject.of("timestamp", "2026-03-02T14:30:00Z", "symbol", symbol, "price", "103.25", "size", 1);
+        return call(
+                cluster,
+                "bourse-vendors",
+                ":9402/v1/ticks",
+                "-HBourse-Vendor: vendor",
+                "-HAuthorization: Bearer " + token,
+                "-d" + tick + "\n");
+    }
+
+    private static String callApi(OverlayCluster cluster, String path, String... options) {
+        return call(cluster, "bourse-web", "/v1" + path, options);
+    }
+
+    /** Calls a Service by the name that it has in other namespaces. */
+    private static String call(OverlayCluster cluster, String service, String portAndPath, String... options) {
+        List<String> command = new ArrayList<>(List.of("curl", "-sS", "--noproxy", "*", "--connect-to"));
+        command.add("::" + cluster.address(service) + ":");
+        command.add("http://" + service + ".bourse-signals.svc.cluster.local" + portAndPath);
+        command.addAll(List.of(options));
+        return Program.run(new ProcessBuilder(command)).text();
+    }
+
+    private static String secret(List<Map<String, Object>> documents, String name, String key) {
+        return YamlValues.text(Manifests.named(documents, "Secret", "bourse-" + name), "stringData", key);
+    }
+
+    private OverlayCluster cluster(List<Map<String, Object>> documents) throws IOException, GeneralSecurityException {
+        assumeTrue(PodNetwork.isPossible(), "pods need network namespaces, which only root can create");
+        Optional<Path> image = image();
+        assumeTrue(image.isPresent(), "there is no image: ./bourse release makes it");
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return new OverlayCluster(folder, image.get(), documents);
+    }
+
     /** An overlay that expects servers of one's own gets those of the overlay {@code complete}. */
-    private static List<Map<String, Object>> withServersSecretsAndAMarket(String overlay) throws IOException {
-        List<Map<String, Object>> documents = new ArrayList<>(Manifests.render(overlay));
+    private static List<Map<String, Object>> withServersSecretsAndAMarket(
+            String overlay, List<Map<String, Object>> rendered) throws IOException {
+        List<Map<String, Object>> documents = new ArrayList<>(rendered);
         if (!overlay.equals("complete")) {
             for (Map<String, Object> document : Manifests.render("complete")) {
                 Map<String, Object> metadata = YamlValues.map(document, "metadata");
@@ -132,7 +240,7 @@ class PodsIT {
     private String followTheTutorial(String api, List<Map<String, Object>> documents) throws IOException {
         Files.writeString(
                 Files.createDirectories(folder.resolve(".bourse/gateway")).resolve("operator-password"),
-                YamlValues.text(Manifests.named(documents, "Secret", "bourse-operator"), "stringData", "password"));
+                secret(documents, "operator", "password"));
         String steps = blocksOfTheTutorial("bash");
         return run(api, steps.substring(steps.indexOf(FIRST_STEP)) + "awaitReport 16.40");
     }

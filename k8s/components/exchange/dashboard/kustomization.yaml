@@ -1,0 +1,11 @@
+# The sidecar of Grafana loads each ConfigMap with this label.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+configMapGenerator:
+  - name: bourse-exchange-dashboard
+    files:
+      - exchange.json
+generatorOptions:
+  disableNameSuffixHash: true
+  labels:
+    grafana_dashboard: "1"

@@ -1,0 +1,104 @@
+# The names, selectors and claims of release 0.4.0, by the overlays that had them. Never change this file.
+development development-feeds staging production complete:
+  - ServiceAccount bourse
+  - ServiceAccount bourse-trading
+  - Role bourse-discovery
+  - RoleBinding bourse-discovery
+  - ConfigMap bourse-cluster
+  - ConfigMap bourse-settings
+  - ConfigMap bourse-trading
+  - Service bourse-cluster {name=bourse} None
+  - Service bourse-exchange {component=exchange, name=bourse-trading} None
+  - Service bourse-gateway {component=gateway, name=bourse-trading}
+  - Service bourse-management {name=bourse} None
+  - Service bourse-trading-management {name=bourse-trading} None
+  - Service bourse-web {component=web, name=bourse}
+  - Deployment bourse-web {matchLabels={component=web, name=bourse}}
+  - StatefulSet bourse-classification {matchLabels={component=classification, name=bourse}} bourse-cluster Parallel
+  - StatefulSet bourse-classification claims {metadata={labels={part-of=bourse}, name=analysis}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=5Gi}}}}
+  - StatefulSet bourse-data {matchLabels={component=data, name=bourse}} bourse-cluster Parallel
+  - StatefulSet bourse-data claims {metadata={labels={part-of=bourse}, name=analysis}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=5Gi}}}}
+  - StatefulSet bourse-exchange {matchLabels={component=exchange, name=bourse-trading}} bourse-exchange Parallel
+  - StatefulSet bourse-exchange claims {metadata={labels={part-of=bourse}, name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=50Gi}}}}
+  - StatefulSet bourse-gateway {matchLabels={component=gateway, name=bourse-trading}} bourse-gateway Parallel
+  - StatefulSet bourse-gateway claims {metadata={labels={part-of=bourse}, name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=1Gi}}}}
+  - StatefulSet bourse-state {matchLabels={component=state, name=bourse}} bourse-cluster Parallel
+  - StatefulSet bourse-state claims {metadata={labels={part-of=bourse}, name=analysis}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=5Gi}}}}
+  - PodDisruptionBudget bourse-classification {matchLabels={component=classification, name=bourse}}
+  - PodDisruptionBudget bourse-data {matchLabels={component=data, name=bourse}}
+  - PodDisruptionBudget bourse-exchange {matchLabels={component=exchange, name=bourse-trading}}
+  - PodDisruptionBudget bourse-gateway {matchLabels={component=gateway, name=bourse-trading}}
+  - PodDisruptionBudget bourse-state {matchLabels={component=state, name=bourse}}
+  - PodDisruptionBudget bourse-web {matchLabels={component=web, name=bourse}}
+  - HorizontalPodAutoscaler bourse-web
+  - Ingress bourse
+  - NetworkPolicy bourse-api
+  - NetworkPolicy bourse-database
+  - NetworkPolicy bourse-discovery
+  - NetworkPolicy bourse-exchange
+  - NetworkPolicy bourse-exchange-clients
+  - NetworkPolicy bourse-gateway
+  - NetworkPolicy bourse-members
+  - NetworkPolicy bourse-metrics
+  - NetworkPolicy bourse-nothing
+  - NetworkPolicy bourse-redis
+  - NetworkPolicy bourse-routing
+  - NetworkPolicy bourse-trading-metrics
+  - NetworkPolicy bourse-trading-names
+  - NetworkPolicy bourse-web
+development development-feeds staging production:
+  - PrometheusRule bourse
+  - ServiceMonitor bourse {matchLabels={component=management, name=bourse}}
+development-feeds:
+  - Service bourse-vendors {component=data, name=bourse} None
+  - NetworkPolicy bourse-vendors
+staging production complete:
+  - ConfigMap bourse-market
+  - Service bourse-fix {component=fix, name=bourse-trading}
+  - Service bourse-history {component=history, name=bourse}
+  - Service bourse-marketdata {component=marketdata, name=bourse}
+  - Service bourse-reporting {component=reporting, name=bourse-trading}
+  - StatefulSet bourse-fix {matchLabels={component=fix, name=bourse-trading}} bourse-fix Parallel
+  - StatefulSet bourse-fix claims {metadata={name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=1Gi}}}}
+  - StatefulSet bourse-history {matchLabels={component=history, name=bourse}} bourse-history
+  - StatefulSet bourse-history claims {metadata={name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=50Gi}}}}
+  - StatefulSet bourse-marketdata {matchLabels={component=marketdata, name=bourse}} bourse-marketdata Parallel
+  - StatefulSet bourse-marketdata claims {metadata={name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=5Gi}}}}
+  - StatefulSet bourse-reporting {matchLabels={component=reporting, name=bourse-trading}} bourse-reporting Parallel
+  - StatefulSet bourse-reporting claims {metadata={name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=2Gi}}}}
+  - CronJob bourse-backup
+  - PodDisruptionBudget bourse-fix {matchLabels={component=fix, name=bourse-trading}}
+  - PodDisruptionBudget bourse-marketdata {matchLabels={component=marketdata, name=bourse}}
+  - PodDisruptionBudget bourse-reporting {matchLabels={component=reporting, name=bourse-trading}}
+  - NetworkPolicy bourse-backup
+  - NetworkPolicy bourse-fix
+  - NetworkPolicy bourse-history
+  - NetworkPolicy bourse-marketdata
+  - NetworkPolicy bourse-reporting
+  - NetworkPolicy bourse-sessions
+staging production:
+  - PersistentVolumeClaim bourse-archive [ReadWriteMany]
+  - PersistentVolumeClaim bourse-backup [ReadWriteMany]
+production:
+  - ClusterRole bourse-zones
+  - ClusterRoleBinding bourse-zones
+complete:
+  - ServiceAccount bourse-logs
+  - Role bourse-logs
+  - RoleBinding bourse-logs
+  - ConfigMap bourse-logs
+  - ConfigMap bourse-servers
+  - Service bourse-logs {component=logs, name=bourse-servers}
+  - Service bourse-postgres {component=postgres, name=bourse-servers}
+  - Service bourse-redis {component=redis, name=bourse-servers}
+  - PersistentVolumeClaim bourse-archive [ReadWriteOnce]
+  - PersistentVolumeClaim bourse-backup [ReadWriteOnce]
+  - StatefulSet bourse-logs {matchLabels={component=logs, name=bourse-servers}} bourse-logs
+  - StatefulSet bourse-logs claims {metadata={name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=20Gi}}}}
+  - StatefulSet bourse-postgres {matchLabels={component=postgres, name=bourse-servers}} bourse-postgres
+  - StatefulSet bourse-postgres claims {metadata={name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=50Gi}}}}
+  - StatefulSet bourse-redis {matchLabels={component=redis, name=bourse-servers}} bourse-redis
+  - StatefulSet bourse-redis claims {metadata={name=data}, spec={accessModes=[ReadWriteOnce], resources={requests={storage=2Gi}}}}
+  - NetworkPolicy bourse-logs
+  - NetworkPolicy bourse-postgres-server
+  - NetworkPolicy bourse-redis-server
