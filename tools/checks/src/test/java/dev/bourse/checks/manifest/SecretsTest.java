@@ -34,7 +34,8 @@ class SecretsTest {
         base/state | redis/state management/token
         base/classification | redis/classification management/token
         components/exchange/exchange | redis/reader exchange/*
-        components/exchange/gateway | redis/gateway exchange/gateway gateway/secret database-gateway/url operator/password
+        components/exchange/gateway | redis/gateway exchange/gateway gateway/secret database-gateway/url \
+        operator/password
         components/fix/fix | redis/reader exchange/gateway gateway/secret database-gateway/url fix/*
         servers/postgres | postgres-server/*
         servers/redis | redis-server/*
