@@ -32,9 +32,9 @@ spec:
       containers:
         - name: restore
           image: bourse:0.4.0
-          args: [restore, /backup/bourse, "--only=database,redis,history,analysis", --trading.enabled=false,
-                 --history.folder=/history/history, --log.folder=/data/analysis]
+          args: [restore, /backup/bourse, "--only=database,redis,history,analysis", --history.folder=/history/history]
           workingDir: /tmp
+          envFrom: [{configMapRef: {name: bourse-settings}}]
           env:
             - {name: BOURSE_REDIS_URL, valueFrom: {secretKeyRef: {name: bourse-redis, key: default}}}
             - {name: BOURSE_GATEWAY_DATABASE_URL, valueFrom: {secretKeyRef: {name: bourse-database-gateway, key: url}}}
@@ -45,9 +45,11 @@ spec:
             - {name: backup, mountPath: /backup}
             - {name: history, mountPath: /history}
             - {name: analysis, mountPath: /data}
+            - {name: cluster, mountPath: /etc/bourse, readOnly: true}
             - {name: temporary, mountPath: /tmp}
       volumes:
         - {name: backup, persistentVolumeClaim: {claimName: bourse-backup}}
         - {name: history, persistentVolumeClaim: {claimName: data-bourse-history-0}}
         - {name: analysis, persistentVolumeClaim: {claimName: analysis-bourse-state-0}}
+        - {name: cluster, configMap: {name: bourse-cluster}}
         - {name: temporary, emptyDir: {}}
