@@ -2,7 +2,9 @@ package dev.bourse.standalone.trading;
 
 import dev.bourse.admin.AdminGroup;
 import dev.bourse.admin.GatewayEndpoint;
-import dev.bourse.data.feed.ExchangeFeed;
+
+import dev.bourse.adapter.data.ExchangeFeed;
+import dev.bourse.adapter.history.ExchangeTradeSource;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.dialect.DialectGroup;
 import dev.bourse.exchange.ExchangeGroup;
@@ -65,10 +67,11 @@ public final class TradingGroup implements Group {
     private final ExchangeGroup exchange;
     private final AdminGroup admin = new AdminGroup();
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
-    private final MarketDataGroup marketData = MarketDataGroup.quiet(settings -> outputs(), gateway::ended);
+    private final MarketDataGroup marketData =
+            MarketDataGroup.quiet(settings -> outputs(), new LocalGateway(gateway::ended, this::gatewayOrigin));
     private final Optional<LocalGateway> local =
             Optional.of(new LocalGateway(this::endedSessions, this::gatewayOrigin));
-    private final HistoryGroup history = new HistoryGroup(settings -> outputs(), local, this::analysedSimulation);
+    private final HistoryGroup history = new HistoryGroup(Optional.of(new ExchangeTradeSource(settings -> outputs())), local, this::analysedSimulation);
     private final ReportingGroup reporting = new ReportingGroup(settings -> outputs(), local);
     private final Group services = new SimulatedServicesGroup(gateway::endpoint);
     private final ParticipantsGroup participants = new ParticipantsGroup(gateway);

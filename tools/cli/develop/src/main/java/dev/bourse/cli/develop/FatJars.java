@@ -12,6 +12,8 @@ record FatJars(Workspace tree) {
             "web",
             "admin",
             "exchange",
+            "exchange-data",
+            "exchange-history",
             "gateway",
             "fix",
             "marketdata",
@@ -43,6 +45,7 @@ record FatJars(Workspace tree) {
         return switch (group) {
             case "exchange" -> "verticles/exchange/node";
             case "gateway", "fix", "marketdata", "reporting" -> "verticles/exchange/" + group;
+            case "exchange-data", "exchange-history" -> "verticles/" + group.replace('-', '/');
             default -> "verticles/" + group;
         };
     }
