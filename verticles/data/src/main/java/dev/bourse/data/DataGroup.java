@@ -80,7 +80,7 @@ public final class DataGroup implements Group {
                         "data.market.open",
                         "1 while the calendar is in continuous trading",
                         () -> Silence.isOpen(calendar, node.clock().millis()) ? 1 : 0);
-        LogFolder folder = new LogFolder(node.vertx(), settings);
+        LogFolder folder = new LogFolder(node.vertx(), node.maps(), settings);
         boolean ofExchange = options.feeds().stream().anyMatch(ExchangeFeed.class::isInstance);
         Future<?> ready = (ofExchange && node.logs().ticks().keeps()) || recording.succeeded()
                 ? Future.succeededFuture()

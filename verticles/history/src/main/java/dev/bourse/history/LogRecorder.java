@@ -7,6 +7,8 @@ import dev.bourse.market.message.Batch;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.LogLineage;
+import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogSlice;
@@ -26,6 +28,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,7 +113,24 @@ final class LogRecorder {
         this.created = created;
         this.recorded = recorded;
         this.held = new long[node.partitions().count()];
-        this.positions = LogPosition.parse(table.position(), node.partitions().count(), created);
+        this.positions = resume(node, stage, table.position(), created);
+    }
+
+    /**
+     * A history that has survived a restore of the pipeline is ahead of the logs, and must not skip their new batches.
+     */
+    private static LogPosition[] resume(Node node, Stage stage, String stored, long created) {
+        Optional<Long> parent =
+                node.maps().get(MapType.COUNTERS, LogLineage.PARENT).filter(id -> LogPosition.belongsTo(stored, id));
+        LogPosition[] positions = LogPosition.parse(stored, node.partitions().count(), parent.orElse(created));
+        if (parent.isPresent()) {
+            Arrays.setAll(
+                    positions,
+                    partition -> positions[partition].restoredTo(node.maps()
+                            .get(MapType.COUNTERS, LogLineage.forkKey(stage.wireName(), partition))
+                            .orElse(0L)));
+        }
+        return positions;
     }
 
     /** Starts to read. */

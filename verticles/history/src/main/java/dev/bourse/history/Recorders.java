@@ -8,6 +8,7 @@ import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.LogLineage;
 import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.StartFailure;
@@ -112,7 +113,7 @@ final class Recorders {
      */
     Future<Long> logsCreated() {
         return node.maps()
-                .initialize(MapType.COUNTERS, "logs.created", node.clock().millis());
+                .initialize(MapType.COUNTERS, LogLineage.CREATED, node.clock().millis());
     }
 
     private void record(Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created) {

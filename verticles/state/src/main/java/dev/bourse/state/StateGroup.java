@@ -76,7 +76,7 @@ public final class StateGroup implements Group {
         MarketOptions market = MarketOptions.from(settings);
         return market.simulated() || market.file().isPresent()
                 ? Future.succeededFuture()
-                : new LogFolder(node.vertx(), settings)
+                : new LogFolder(node.vertx(), node.maps(), settings)
                         .require("calendar", options.rules().calendar().name());
     }
 

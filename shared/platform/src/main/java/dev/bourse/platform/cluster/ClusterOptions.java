@@ -83,6 +83,13 @@ public record ClusterOptions(
                 maxVersion(settings));
     }
 
+    /** These options for a member that has no {@code log.folder}. */
+    public ClusterOptions withoutFolder() {
+        LogOptions diskless =
+                new LogOptions(logs.keeps(), Optional.empty(), logs.folders(), logs.ticksBytes(), logs.signalsBytes());
+        return new ClusterOptions(join, node, partitions, diskless, quorum, backups, hazelcast, maxVersion);
+    }
+
     /** Reads the highest version of rules and formats that this process agrees to. */
     public static int maxVersion(Settings settings) {
         int max = settings.integer("cluster.max-version", 0, 0, MAX_VERSION);

@@ -56,6 +56,7 @@ final class HazelcastConfiguration {
                 .failureDomain()
                 .ifPresent(
                         domain -> config.getMemberAttributeConfig().setAttribute(ClusterNames.FAILURE_DOMAIN, domain));
+        config.setLiteMember(config.isLiteMember() || identity.groups().contains(ProcessIdentity.BACKUP));
         if (options.join() && !config.isLiteMember()) {
             SharedFolderCheck.announce(config.getMemberAttributeConfig(), options.logs());
         }

@@ -161,6 +161,8 @@ public final class Membership {
                 .compose(met -> needsData
                         ? node.instruments()
                                 .refresh()
+                                .compose(synced ->
+                                        store.map(ClusterStore::requireImported).orElseGet(Future::succeededFuture))
                                 .compose(known -> node.maps()
                                         .initialize(MapType.COUNTERS, SharedInstruments.PARTITIONS, (long) own))
                         : storedPartitions().map(stored -> stored.orElse((long) own)))

@@ -123,6 +123,14 @@ public final class Application {
         return Path.of(System.getProperty(ROOT, "."));
     }
 
+    /** The cluster.xml next to the start script overrides the one in the jar, so that a change needs no rebuild. */
+    public static void provideClusterXml(Settings settings) {
+        Path clusterXml = root().resolve("cluster.xml");
+        if (System.getProperty(ROOT) != null && Files.exists(clusterXml)) {
+            settings.provide("cluster.config", clusterXml.toString());
+        }
+    }
+
     /** Explains all settings of a process with these groups. */
     public static String help(Group... groups) {
         StringBuilder help = new StringBuilder(
@@ -190,11 +198,7 @@ public final class Application {
             return 0;
         }
         SettingSources sources = SettingSources.read(given, environment);
-        Path clusterXml = root().resolve("cluster.xml");
-        if (System.getProperty(ROOT) != null && Files.exists(clusterXml)) {
-            // The cluster.xml next to the start script overrides the one in the jar, so that a change needs no rebuild.
-            Settings.of(sources).provide("cluster.config", clusterXml.toString());
-        }
+        provideClusterXml(Settings.of(sources));
         Optional<ProcessConfiguration> configuration;
         Settings settings;
         try {

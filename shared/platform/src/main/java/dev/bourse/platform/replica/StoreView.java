@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public record StoreView(long cluster, Timeline timeline, boolean forced, List<DiskSet> diskSets) {
     /** The view of a member that has not heard from a coordinator. */
-    public static final StoreView NONE = first(0, new DiskSet(List.of()));
+    public static final StoreView NONE = first(0, new DiskSet(List.of()), 0);
 
     /**
      * A history of the metadata. An operator who gives up disks starts a new one, which overrides whatever those disks
@@ -32,9 +32,9 @@ public record StoreView(long cluster, Timeline timeline, boolean forced, List<Di
         }
     }
 
-    /** The view of a new cluster. */
-    public static StoreView first(long cluster, DiskSet diskSet) {
-        return new StoreView(cluster, new Timeline(0, 0, 0, 0), false, List.of(diskSet));
+    /** The view of a new cluster. It has accepted losses only if it was restored from a backup. */
+    public static StoreView first(long cluster, DiskSet diskSet, long losses) {
+        return new StoreView(cluster, new Timeline(0, 0, 0, losses), false, List.of(diskSet));
     }
 
     public DiskSet diskSet() {

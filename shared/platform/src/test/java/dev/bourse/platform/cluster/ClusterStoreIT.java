@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.replay.LogFolder;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.cluster.store.ClusterStore;
+import dev.bourse.platform.cluster.store.StoreExport;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.log.Checkpoint;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LostLog;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,9 +130,15 @@ class ClusterStoreIT {
         startAll("x-a");
 
         assertThatThrownBy(() -> node("x-a").logs().ticks().open(0, 2).await()).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> exportTo("failed")).hasMessageContaining("cannot read the pipeline state");
         assertThat(acceptLoss("x-a").lost()).map(lost -> lost.replica().file()).containsExactly("ticks-0");
         assertThat(eventually(() -> node("x-a").logs().ticks().open(0, 9)).last())
                 .isEqualTo(LostLog.afterAcceptedLoss(1));
+
+        exportTo("restored");
+        killAll();
+        startAll("restored");
+        assertThat(node("restored").maps().losses()).isOne();
     }
 
     /** In the stored directories, a wrote the first batch with epoch 1, and b the second with epoch 2. */
@@ -170,6 +180,69 @@ class ClusterStoreIT {
         start("a");
         Files.write(folder.resolve("b/replicas/disk-id"), Files.readAllBytes(folder.resolve("a/replicas/disk-id")));
         assertThatThrownBy(() -> start("b")).hasMessageContaining("is a copy of");
+    }
+
+    @Test
+    void aBackupIsRestoredIntoOneOfSeveralDirectoriesOrIntoASingleProcess() throws IOException {
+        export("x-restored", "single");
+
+        startAll("y-empty", "x-restored");
+        assertContinuesAfter("y-empty", 2, 1);
+        assertThat(node("y-empty").instruments().universe().bySymbol("ACME")).isPresent();
+        assertThatThrownBy(() -> requireCalendar("y-empty", "continuous"))
+                .hasMessageContaining("computed with us-equities");
+        write("y-empty", 2, 2);
+        killAll();
+        startAll("x-restored", "y-empty");
+        assertContinuesAfter("x-restored", 3, 2);
+
+        cluster = cluster.with("cluster.join", "false");
+        start("single");
+        assertContinuesAfter("single", 2, 1);
+    }
+
+    @Test
+    void aRestoredDirectoryIsNeverIgnored() throws IOException {
+        export("late", "first", "second");
+
+        startAll("empty");
+        assertThatThrownBy(() -> start("late")).hasMessageContaining("the cluster has started without it");
+        killAll();
+
+        cluster = cluster.with("log.folders", "2");
+        start("first");
+        cluster = cluster.with("cluster.minimum", "3");
+        start("second");
+        await().until(() -> store("first").waiting().toString().contains("all directories but one"));
+    }
+
+    private void export(String... names) throws IOException {
+        startAll("x-a");
+        node("x-a")
+                .instruments()
+                .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 100))
+                .await();
+        requireCalendar("x-a", "us-equities");
+        write("x-a", 1, 1);
+        for (String name : names) {
+            exportTo(name);
+        }
+        killAll();
+    }
+
+    private void exportTo(String name) throws IOException {
+        try (StoreExport export = new StoreExport(
+                node("x-a").vertx(), store("x-a"), node("x-a").logs().ticks(), Duration.ZERO)) {
+            export.write(folder.resolve(name));
+        }
+    }
+
+    private void requireCalendar(String name, String calendar) {
+        Settings settings =
+                Settings.of(Map.of("log.folder", folder.resolve(name).toString()));
+        new LogFolder(node(name).vertx(), node(name).maps(), settings)
+                .require("calendar", calendar)
+                .await();
     }
 
     private void startAll(String... names) {

@@ -32,7 +32,7 @@ public record LogPosition(long sequence, boolean repeats) {
         LogPosition[] positions = new LogPosition[partitions];
         Arrays.fill(positions, text.isEmpty() ? START : RESTARTED);
         int colon = text.indexOf(':');
-        if (colon > 0 && Long.parseLong(text.substring(0, colon)) == created) {
+        if (belongsTo(text, created)) {
             String[] parts = text.substring(colon + 1).split(",");
             for (int partition = 0; partition < Math.min(partitions, parts.length); partition++) {
                 String[] fields = parts[partition].split("/");
@@ -40,6 +40,16 @@ public record LogPosition(long sequence, boolean repeats) {
             }
         }
         return positions;
+    }
+
+    /** The position in a log that was restored up to the batch {@code fork}, and continues with other batches. */
+    public LogPosition restoredTo(long fork) {
+        return sequence <= fork ? this : new LogPosition(fork, true);
+    }
+
+    /** Whether stored positions refer to the logs that were created at this time. */
+    public static boolean belongsTo(String text, long created) {
+        return text.startsWith(created + ":");
     }
 
     /** Writes the positions of all partitions. */

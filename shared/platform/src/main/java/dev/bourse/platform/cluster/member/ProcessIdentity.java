@@ -13,6 +13,9 @@ import java.util.UUID;
  * @param version the version of Bourse
  */
 public record ProcessIdentity(String name, String node, List<String> groups, String version) {
+    /** The group of {@code ./bourse backup}, which always joins as a lite member. */
+    public static final String BACKUP = "backup";
+
     /** The identity of this process. */
     public static ProcessIdentity ofThisProcess(Optional<String> name, List<String> groups) {
         String version = Optional.ofNullable(ProcessIdentity.class.getPackage().getImplementationVersion())

@@ -44,6 +44,16 @@ public final class DiskMap {
         return stored.entries();
     }
 
+    /** Durably sets entries in a file that no process has open. */
+    public static <K, V> void put(MapType<K, V> type, Path path, Map<K, V> entries) throws IOException {
+        try (RecordFile stored = new DiskMap(type, path).file) {
+            for (Map.Entry<K, V> entry : entries.entrySet()) {
+                stored.append(serialize(entry.getKey(), entry.getValue()));
+            }
+            stored.force();
+        }
+    }
+
     List<MapChange> entries() {
         return List.copyOf(entries.values());
     }

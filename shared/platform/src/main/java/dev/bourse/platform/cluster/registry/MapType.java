@@ -42,8 +42,11 @@ public record MapType<K, V>(String name, Codec<K> keys, Codec<V> values) {
     public static final MapType<Integer, ExchangeListing> LISTINGS =
             new MapType<>("bourse.exchange.instruments", INTEGER, LISTING);
 
+    /** The settings that the stored state depends on. */
+    public static final MapType<String, String> SETTINGS = new MapType<>("bourse.settings", TEXT, TEXT);
+
     public static final List<MapType<?, ?>> ALL =
-            List.of(COUNTERS, INSTRUMENTS, COMPANIES, NEWS, CHAT, VENDORS, CLAIMS, ASSETS, LISTINGS);
+            List.of(COUNTERS, INSTRUMENTS, COMPANIES, NEWS, CHAT, VENDORS, CLAIMS, ASSETS, LISTINGS, SETTINGS);
 
     /** Converts keys or values to and from non-empty strings. */
     public record Codec<T>(Class<T> type, Function<T, String> format, Function<String, T> parse) {

@@ -27,6 +27,16 @@ public final class CheckpointFile {
         return new Checkpoints(0, found);
     }
 
+    /** Durably replaces the checkpoints in a file. */
+    public static void write(Path path, Checkpoints checkpoints) throws IOException {
+        RecordFile.create(
+                        path,
+                        checkpoints.newestFirst().stream()
+                                .map(CheckpointFile::recordOf)
+                                .toList())
+                .close();
+    }
+
     /** Durably does what {@link Checkpoints#add} does, without loading the earlier checkpoints. */
     static void add(Path path, Checkpoint added, long safe) throws IOException {
         long limit = Math.min(safe, added.sequence() - 1);

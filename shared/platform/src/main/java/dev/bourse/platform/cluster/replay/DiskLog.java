@@ -41,6 +41,11 @@ public final class DiskLog implements Closeable {
         written = log.head().last();
     }
 
+    /** Durably writes a log to a file. */
+    public static void save(Path path, PartitionLog log) throws IOException {
+        RecordFile.create(path, records(log)).close();
+    }
+
     /** Reads the log in a file. It accepts any writer. */
     public static PartitionLog load(Path path) throws IOException {
         try (DiskLog stored = new DiskLog(path, 0)) {
@@ -153,11 +158,11 @@ public final class DiskLog implements Closeable {
     }
 
     private void rewrite() throws IOException {
-        file.replace(records());
+        file.replace(records(log));
         written = log.head().last();
     }
 
-    private List<byte[]> records() {
+    private static List<byte[]> records(PartitionLog log) {
         byte[] whole = log.toBytes();
         return List.of(
                 ByteBuffer.allocate(1 + whole.length).put(WHOLE).put(whole).array());

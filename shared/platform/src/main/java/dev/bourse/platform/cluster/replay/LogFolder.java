@@ -1,8 +1,9 @@
 package dev.bourse.platform.cluster.replay;
 
+import dev.bourse.platform.cluster.registry.MapType;
+import dev.bourse.platform.cluster.registry.SharedMaps;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
-import dev.bourse.platform.file.PrivateFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URLEncoder;
@@ -13,8 +14,8 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder in which the analysis is stored. It records the settings that its content depends on, each in a file named
- * after the setting, so that a restart with a forgotten option fails instead of destroying the state.
+ * The folder in which the analysis is stored. It records the settings that its content depends on, so that a restart
+ * with a forgotten option fails instead of destroying the state.
  */
 public final class LogFolder {
     /** The setting that names the folder. */
@@ -24,10 +25,12 @@ public final class LogFolder {
     public static final Path STANDALONE = Path.of("data", "analysis");
 
     private final Vertx vertx;
+    private final SharedMaps maps;
     private final Optional<Path> folder;
 
     /** If the settings name no folder, nothing is recorded or checked. */
-    public LogFolder(Vertx vertx, Settings settings) {
+    public LogFolder(Vertx vertx, SharedMaps maps, Settings settings) {
+        this.maps = maps;
         this.vertx = vertx;
         folder = settings.text(KEY).map(Path::of);
     }
@@ -45,30 +48,26 @@ public final class LogFolder {
         if (folder.isEmpty()) {
             return Future.succeededFuture();
         }
+        // Release 0.4.0 recorded each setting in a file.
         Path file = folder.get().resolve(key);
-        return vertx.executeBlocking(() -> {
-            if (Files.notExists(file)) {
-                PrivateFiles.replace(file, value);
-            }
-            String stored = Files.readString(file).strip();
-            if (!stored.equals(value)) {
-                throw new StartFailure(key + ": is " + value + ", but the pipeline state in " + folder.get()
-                        + " was computed with " + stored + ". Use the original --" + key
-                        + ". To start over, stop all processes and delete that directory, or choose another"
-                        + " --log.folder");
-            }
-            return null;
-        });
+        return vertx.executeBlocking(
+                        () -> Files.exists(file) ? Files.readString(file).strip() : value)
+                .compose(initial -> maps.initialize(MapType.SETTINGS, key, initial))
+                .compose(stored -> stored.equals(value)
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(
+                                new StartFailure(key + ": is " + value + ", but the pipeline state in " + folder.get()
+                                        + " was computed with " + stored + ". Use the original --" + key
+                                        + ". To start over, stop all processes and delete that directory, or choose another"
+                                        + " --log.folder")));
     }
 
     /** Records a setting that an operator has changed at runtime. */
     public void change(String key, String value) {
-        folder.map(path -> path.resolve(key))
-                .ifPresent(file -> vertx.executeBlocking(() -> {
-                            PrivateFiles.replace(file, value);
-                            return file;
-                        })
-                        .onFailure(failure ->
-                                LoggerFactory.getLogger(LogFolder.class).error("cannot write {}", file, failure)));
+        if (folder.isPresent()) {
+            maps.untilAvailable(() -> maps.update(MapType.SETTINGS, key, stored -> Optional.of(value)))
+                    .onFailure(failure ->
+                            LoggerFactory.getLogger(LogFolder.class).error("cannot record {}", key, failure));
+        }
     }
 }

@@ -14,6 +14,7 @@ import dev.bourse.platform.cluster.replay.DiskHealth;
 import dev.bourse.platform.cluster.replay.HazelcastReplayLog;
 import dev.bourse.platform.cluster.replay.LogOptions;
 import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.replica.Disk;
 import dev.bourse.platform.replica.LossReport;
 import dev.bourse.platform.replica.Placement;
@@ -29,6 +30,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +76,7 @@ public final class ClusterStore {
     private final List<ReplicatedLog> logs = new CopyOnWriteArrayList<>();
     private volatile Optional<Failure> coordinatorFailure = Optional.empty();
     private volatile Optional<Failure> fileFailure = Optional.empty();
+    private volatile boolean restored;
     private Future<?> cleanup = Future.succeededFuture();
     private List<String> logged = List.of();
     private @Nullable Counter losses;
@@ -146,6 +149,20 @@ public final class ClusterStore {
                 .compose(stored -> Future.all(peers.start(), coordinator.start(), metadata.start(vertx, stored)))
                 .onSuccess(started -> vertx.setPeriodic(1, TICK_MILLIS, timer -> tick()))
                 .mapEmpty());
+    }
+
+    /** Fails if the cluster started without the backup in this member's directory. Call it after the first sync. */
+    public Future<Void> requireImported() {
+        Set<String> imported =
+                metadata.metadata().entries(LegacyFolder.IMPORTED).keySet();
+        if (!restored || (disk.isEmpty() ? !imported.isEmpty() : imported.contains(peers.ownDisk()))) {
+            return Future.succeededFuture();
+        }
+        return Future.failedFuture(
+                new StartFailure("log.folder: '" + options.folder().orElseThrow()
+                        + "' has restored pipeline state, but the cluster has started without it. Stop all members, empty"
+                        + " their directories, restore with --only=analysis on a member that holds data, and set log.folders"
+                        + " to the number of such members. To keep the cluster's state instead, empty this directory"));
     }
 
     /** The small maps. */
@@ -282,6 +299,10 @@ public final class ClusterStore {
     }
 
     private Optional<Vote> metadataOnDisk() throws IOException {
+        if (options.folder().isPresent()) {
+            Path folder = options.folder().get();
+            restored = new LegacyFolder(folder, folder.resolve(LocalDisk.DIRECTORY)).isRestored();
+        }
         return disk.isEmpty() ? Optional.empty() : Optional.of(disk.get().prepare(0));
     }
 

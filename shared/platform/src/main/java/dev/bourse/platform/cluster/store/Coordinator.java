@@ -2,6 +2,7 @@ package dev.bourse.platform.cluster.store;
 
 import dev.bourse.platform.bus.SerialQueue;
 import dev.bourse.platform.cluster.member.Quorum;
+import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.registry.SharedInstruments;
 import dev.bourse.platform.replica.Disk;
 import dev.bourse.platform.replica.DiskSet;
@@ -187,10 +188,14 @@ final class Coordinator {
     private Future<Term> load(Election election, long ballot) {
         Term next = new Term(ballot);
         if (election.latest().isEmpty()) {
-            next.view = StoreView.first(Jitter.random().nextLong(1, Long.MAX_VALUE), new DiskSet(election.writable()));
+            long cluster = Jitter.random().nextLong(1, Long.MAX_VALUE);
             return peers.askAll(election.writable(), new DiskRequest.Convert(), LegacyFolder.Converted.class)
                     .map(converted -> {
                         next.metadata.apply(LegacyFolder.merge(converted, initialDisks));
+                        String losses = next.metadata
+                                .entries(MapType.COUNTERS.name())
+                                .getOrDefault(StandaloneFolder.LOSSES, "0");
+                        next.view = StoreView.first(cluster, new DiskSet(election.writable()), Long.parseLong(losses));
                         return next;
                     });
         }

@@ -27,7 +27,7 @@ sealed interface DiskRequest {
     /** Reads all replicas, and responds with the {@link Intact} ones. */
     record Verify() implements DiskRequest {}
 
-    /** Converts the files of release 0.4.0, and responds with {@link LegacyFolder.Converted}. */
+    /** Converts the files of release 0.4.0 or of a restore, and responds with {@link LegacyFolder.Converted}. */
     record Convert() implements DiskRequest {}
 
     /** The response to a change. */

@@ -28,11 +28,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Converts a cluster member's files from release 0.4.0, and leaves them in place for a rollback. Methods block. */
+/**
+ * Converts a cluster member's files from release 0.4.0, or a restored {@link StandaloneFolder}, and leaves them in
+ * place for a rollback. Methods block.
+ */
 final class LegacyFolder {
+    /** The metadata map whose key is the disk from which the cluster imported a {@link StandaloneFolder}. */
+    static final String IMPORTED = "bourse.imported";
+
     private static final Pattern PARTITION_AND_EPOCH = Pattern.compile("(\\d{1,9})-(\\d{1,18})");
-    private static final List<String> LOGS = List.of("ticks", "signals");
-    private static final List<String> CHECKPOINTS = List.of("state", "classification");
 
     private final Path folder;
 
@@ -40,7 +44,7 @@ final class LegacyFolder {
     private final Path marker;
 
     /** @param replicas each has its writer's epoch as its attempt */
-    record Converted(List<ReplicaName> replicas, List<MapFile> maps) {}
+    record Converted(List<ReplicaName> replicas, List<MapFile> maps, boolean restored) {}
 
     record MapFile(String map, long modifiedMillis, List<MapChange> entries) {}
 
@@ -54,7 +58,14 @@ final class LegacyFolder {
         List<Disk> empty = disks.keySet().stream()
                 .filter(disk -> Objects.requireNonNull(disks.get(disk)).maps().isEmpty())
                 .toList();
-        if (empty.size() < disks.size() && disks.size() - empty.size() < expectedDisks) {
+        List<Disk> restored = disks.keySet().stream()
+                .filter(disk -> Objects.requireNonNull(disks.get(disk)).restored())
+                .toList();
+        if (!restored.isEmpty() && disks.size() - empty.size() > 1) {
+            throw new StoreUnavailableException("waiting for all directories but one to be empty, because a backup was"
+                    + " restored into those of " + Disk.describe(restored));
+        }
+        if (restored.isEmpty() && empty.size() < disks.size() && disks.size() - empty.size() < expectedDisks) {
             throw new StoreUnavailableException("waiting for " + expectedDisks
                     + " directories of release 0.4.0 (log.folders), but these are empty: " + Disk.describe(empty));
         }
@@ -72,6 +83,7 @@ final class LegacyFolder {
             }
         });
         List<MapChange> all = new ArrayList<>();
+        restored.forEach(disk -> all.add(new MapChange(IMPORTED, disk.id(), MapChange.ABSENT, disk.member())));
         maps.values().forEach(map -> all.addAll(map.entries()));
         placements.forEach(
                 (file, placement) -> all.add(new MapChange(Placement.MAP, file, MapChange.ABSENT, placement.encode())));
@@ -86,25 +98,33 @@ final class LegacyFolder {
         }
     }
 
+    boolean isRestored() throws IOException {
+        return new StandaloneFolder(folder).exists()
+                && list(MapType.COUNTERS.name()).isEmpty();
+    }
+
     Converted convert(LocalDisk disk) throws IOException {
-        Map<ReplicaName, Path> files = partitionFiles();
+        StandaloneFolder standalone = new StandaloneFolder(folder);
+        boolean restored = isRestored();
+        Map<ReplicaName, Path> files = restored ? standalone.partitionFiles() : partitionFiles();
         for (Map.Entry<ReplicaName, Path> file : files.entrySet()) {
-            byte[] snapshot = LOGS.contains(file.getKey().kind())
+            byte[] snapshot = StandaloneFolder.LOGS.contains(file.getKey().kind())
                     ? DiskLog.load(file.getValue()).toBytes()
                     : ByteSnapshot.save("the checkpoints", CheckpointFile.read(file.getValue()));
             disk.handle(new DiskRequest.Write(file.getKey(), 0, true, snapshot));
         }
         List<MapFile> maps = new ArrayList<>();
         for (MapType<?, ?> type : MapType.ALL) {
-            for (Path file : list(type.name())) {
+            for (Path file : restored ? List.of(standalone.file(type)) : list(type.name())) {
+                List<MapChange> entries = DiskMap.read(type, file);
                 maps.add(
-                        new MapFile(type.name(), Files.getLastModifiedTime(file).toMillis(), DiskMap.read(type, file)));
+                        new MapFile(type.name(), Files.getLastModifiedTime(file).toMillis(), entries));
             }
         }
         if (!files.isEmpty()) {
             PrivateFiles.replace(marker, String.valueOf(highestEpoch()));
         }
-        return new Converted(List.copyOf(files.keySet()), maps);
+        return new Converted(List.copyOf(files.keySet()), maps, restored);
     }
 
     private long highestEpoch() throws IOException {
@@ -116,8 +136,9 @@ final class LegacyFolder {
 
     private Map<ReplicaName, Path> partitionFiles() throws IOException {
         Map<ReplicaName, Path> files = new LinkedHashMap<>();
-        for (String kind : Stream.concat(LOGS.stream(), CHECKPOINTS.stream()).toList()) {
-            for (Path path : list((LOGS.contains(kind) ? "bourse.log." : "bourse.checkpoints.") + kind)) {
+        for (String kind : StandaloneFolder.KINDS) {
+            for (Path path :
+                    list((StandaloneFolder.LOGS.contains(kind) ? "bourse.log." : "bourse.checkpoints.") + kind)) {
                 Matcher name = PARTITION_AND_EPOCH.matcher(path.getFileName().toString());
                 if (name.matches()) {
                     String file = ReplicaName.file(kind, Integer.parseInt(name.group(1)));

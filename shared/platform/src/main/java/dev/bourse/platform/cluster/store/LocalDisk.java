@@ -34,8 +34,10 @@ import org.slf4j.LoggerFactory;
  * seal after writing, and its successor reads after sealing, so one of them always sees the other.
  */
 public final class LocalDisk {
+    static final String DIRECTORY = "replicas";
+
     private static final Logger LOG = LoggerFactory.getLogger(LocalDisk.class);
-    private static final String DIRECTORY = "replicas";
+
     private static final String ID = "disk-id";
     private static final String METADATA = "metadata";
     private static final String PROMISE = "promise";

@@ -11,6 +11,7 @@ import dev.bourse.platform.log.LogSlice;
 import dev.bourse.platform.log.LostLog;
 import dev.bourse.platform.log.Overflow;
 import dev.bourse.platform.log.PartitionLog;
+import dev.bourse.platform.replica.ReplicaName;
 import dev.bourse.platform.replica.StoreUnavailableException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -101,6 +102,11 @@ final class ReplicatedLog implements ReplayLog {
     @Override
     public Future<Void> hold(int partition, String reader, long after) {
         return map.hold(key(partition), reader, after);
+    }
+
+    /** Reads a partition's log from its disks, without disturbing its writer. */
+    static Future<PartitionLog> copy(ClusterStore store, String stage, int partition) {
+        return store.read(ReplicaName.file(stage, partition), new Content()).map(content -> content.log);
     }
 
     /** Also checks the map's copy of each log that has had no append since the last call. */

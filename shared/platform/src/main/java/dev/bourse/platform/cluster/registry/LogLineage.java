@@ -1,0 +1,17 @@
+package dev.bourse.platform.cluster.registry;
+
+/** The counters that tell a reader whether its stored log positions are still valid. */
+public final class LogLineage {
+    /** When the logs were created or restored, in milliseconds. It identifies them. */
+    public static final String CREATED = "logs.created";
+
+    /** The identity of the logs from whose backup these were restored. */
+    public static final String PARENT = "logs.parent";
+
+    private LogLineage() {}
+
+    /** The counter with the last sequence that a log has in common with its parent. */
+    public static String forkKey(String stage, int partition) {
+        return "logs.fork." + stage + "-" + partition;
+    }
+}
