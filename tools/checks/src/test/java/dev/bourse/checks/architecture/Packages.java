@@ -214,6 +214,9 @@ final class Packages {
         // The main thread and the shutdown hook, while a strategy runs in its own process.
         "dev.bourse.cli.strategy.TradeCommand",
         "dev.bourse.platform.redis.RedisDump",
+        // The main thread of a backup.
+        "dev.bourse.platform.cluster.store.StoreExport",
+        "dev.bourse.cli.backup.Servers",
         // The main thread of a benchmark, before it measures.
         "dev.bourse.bench.core.ExchangeCorePipeline",
         "dev.bourse.bench.gateway.TimingSubscriber",

@@ -1,5 +1,6 @@
 package dev.bourse.cli.backup;
 
+import dev.bourse.platform.cluster.store.StandaloneFolder;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -30,7 +31,8 @@ final class AnalysisCopy {
 
     /** Whether the folder has the analysis of a process without a cluster. */
     static boolean isStandalone(Path folder) {
-        return Files.isDirectory(folder.resolve("ticks"));
+        StandaloneFolder standalone = new StandaloneFolder(folder);
+        return standalone.exists() && !standalone.belongsToCluster();
     }
 
     /** Returns the number of copied files. */

@@ -144,6 +144,11 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
         return folder.resolve(store.toString());
     }
 
+    /** False for the backups of release 0.4.0, whose signal services had a journal. */
+    boolean isOfSignalService() {
+        return manifest.all("trading").contains("false");
+    }
+
     boolean has(Store store) {
         return manifest.all("store").contains(store.toString());
     }
@@ -247,6 +252,10 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
                         .equals(fingerprint.get())) {
             faults.add("the users in the database were created with a different secret from the one in"
                     + " gateway.secret-file");
+        }
+        if (isOfSignalService()
+                && value(dumps, "gateway", "market", "simulated").equals(Optional.of("f"))) {
+            faults.add("trading.enabled is false, but the database belongs to a real market");
         }
         if (has(Store.EXCHANGE)) {
             Timelines journal = Timelines.parse(manifest.text("timelines"));

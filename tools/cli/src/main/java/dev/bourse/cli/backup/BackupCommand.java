@@ -39,7 +39,7 @@ import picocli.CommandLine.Unmatched;
         exitCodeOnInvalidInput = 1,
         customSynopsis = "bourse backup DIR [OPTIONS] [--KEY=VALUE...]",
         description = {
-            "Back up a market's stores and secrets, even while it is trading.",
+            "Back up the stores and secrets of a signal service or a market, even while it is running.",
             "Each run adds a full backup to DIR, sharing unchanged files with the previous backup. By"
                     + " default, it backs up the stores of the last 'run' or 'start all --trading' in the current"
                     + " directory. For other deployments, pass the settings that locate the stores, such as"
@@ -65,8 +65,8 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "How long to wait for the journal to include all acknowledged commands (default: 3m)."
-                    + " Use 0s to back up the journal as it is.")
+            description = "How long to wait for a signal cluster, or for the journal to include all acknowledged"
+                    + " commands (default: 3m). Use 0s to back up the journal as it is.")
     private String wait = "3m";
 
     @Option(
@@ -92,6 +92,11 @@ public final class BackupCommand implements Callable<Integer> {
                 LastStart.site(trading ? Optional.of(SiteLayout.TRADING) : Optional.empty(), settings, System.getenv());
         Set<Store> wanted = EnumSet.allOf(Store.class);
         skipped.forEach(wanted::remove);
+        // The database may refer to the journal of a demo or of release 0.4.0, so a leftover journal is included.
+        if (!site.trading()
+                && (site.cluster().isPresent() || Journals.folders(site).isEmpty())) {
+            wanted.remove(Store.EXCHANGE);
+        }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         site.nodes().forEach(ArchiveContents::requireStartable);
         try (Servers servers = new Servers(site)) {

@@ -8,6 +8,7 @@ import dev.bourse.exchange.archive.ArchiveReplay;
 import dev.bourse.exchange.archive.JournalArchive;
 import dev.bourse.exchange.archive.JournalPoint;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.platform.cluster.store.StoreExport;
 import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.CheckedText;
 import dev.bourse.platform.file.FolderLock;
@@ -67,12 +68,19 @@ final class BackupWriter {
         if (wanted.contains(Store.EXCHANGE) && Journals.folders(site).isEmpty()) {
             faults.add("there is no journal in " + site.nodes().getFirst()
                     + ". Run this in the market's directory, set exchange.directory or exchange.archive, or"
-                    + " use --skip=exchange");
+                    + " use --skip=exchange. For a signal service, set trading.enabled=false");
+        }
+        if (wanted.contains(Store.ANALYSIS)
+                && !site.trading()
+                && site.cluster().isEmpty()
+                && !AnalysisCopy.isStandalone(site.analysis())) {
+            faults.add("there is no pipeline state of a single process in " + site.analysis()
+                    + ". Set log.folder, set cluster.join=true for a cluster, or use --skip=analysis");
         }
         if (wanted.contains(Store.DATABASE) && !servers.hasDatabase()) {
             faults.add("there is no database in " + site.postgres() + ". Set database.url, or use --skip=database");
         }
-        for (String schema : List.of("gateway", "reporting")) {
+        for (String schema : site.trading() ? List.of("gateway", "reporting") : List.of("gateway")) {
             if (wanted.contains(Store.DATABASE)
                     && !site.databases().isEmpty()
                     && !site.databases().containsKey(schema)) {
@@ -93,12 +101,20 @@ final class BackupWriter {
         lines.add("release "
                 + Objects.requireNonNullElse(Backup.class.getPackage().getImplementationVersion(), "none"));
         lines.addAll(List.of("began " + began, "layout " + site.layout(), "members " + site.members()));
+        lines.add("trading " + site.trading());
         site.archive()
                 .ifPresent(archive ->
                         lines.add("archive " + archive.toAbsolutePath().normalize()));
         checkpoints();
-        history();
-        analysis();
+        if (wanted.contains(Store.ANALYSIS) && site.cluster().isPresent()) {
+            try (StoreExport pipeline = servers.pipeline(wait)) {
+                history();
+                done(Store.ANALYSIS, pipeline.write(of(Store.ANALYSIS)) + " partitions from the cluster");
+            }
+        } else {
+            history();
+            analysis();
+        }
         files(Store.FILES, site.files(), name -> true);
         files(Store.SECRETS, site.secrets(), name -> false);
         if (wanted.contains(Store.REDIS) && servers.hasRedis()) {
@@ -153,7 +169,7 @@ final class BackupWriter {
             if (needed.test(file.getKey()) || Files.exists(file.getValue())) {
                 PrivateCopy.file(file.getValue(), of(store).resolve(file.getKey()));
                 copied.add(file.getKey());
-            } else if (!file.getKey().equals(Site.FIRST_PASSWORD)) {
+            } else if (site.trading() && !file.getKey().equals(Site.FIRST_PASSWORD)) {
                 out.println("WARNING: there is no " + file.getValue() + ", so a restored exchange needs new secrets");
             }
         }

@@ -10,8 +10,10 @@ import dev.bourse.exchange.archive.RestoredNode;
 import dev.bourse.exchange.sequencer.NextTimeline;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.platform.cluster.store.StandaloneFolder;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -72,10 +74,10 @@ final class Restore {
                 }
             }
         }
-        boolean isCluster = site.layout() == SiteLayout.PLAIN && site.members() > 1;
+        boolean isCluster = site.cluster().isPresent() || (site.layout() == SiteLayout.PLAIN && site.members() > 1);
         if (stores.contains(Store.DATABASE) && (isCluster || !site.databases().isEmpty())) {
             backup().schemas().stream()
-                    .filter(schema -> !site.databases().containsKey(schema))
+                    .filter(schema -> isUsed(schema) && !site.databases().containsKey(schema))
                     .forEach(schema -> faults.add("neither " + schema + ".database-url nor database.url is set"));
         }
         if (backup.isPresent() && site.files().keySet().stream().noneMatch(name -> name.startsWith(Site.CONFIG))) {
@@ -137,7 +139,7 @@ final class Restore {
                 }
             }
             case SECRETS, FILES -> {
-                for (String name : backup().names(store)) {
+                for (String name : names(store)) {
                     Path target = target(store, name);
                     if (Files.exists(target)
                             && !name.equals(Site.FIRST_PASSWORD)
@@ -208,6 +210,9 @@ final class Restore {
                 copy(store);
             }
         }
+        if (stores.contains(Store.ANALYSIS)) {
+            forkPipeline();
+        }
         if (stores.contains(Store.REDIS)) {
             servers.redis().load(backup().of(Store.REDIS));
             done(
@@ -215,20 +220,52 @@ final class Restore {
                     site.redis().map(String::valueOf).orElse(site.redisFolder().toString()));
         }
         if (stores.contains(Store.DATABASE)) {
-            for (Map.Entry<String, SchemaDump> dump : backup().dumps().entrySet()) {
-                dump.getValue().load(Objects.requireNonNull(servers.database().get(dump.getKey())));
-                done(Store.DATABASE, dump.getValue().rows() + " rows of " + dump.getKey());
-            }
+            database();
         }
         if (fork.isPresent()) {
             nodes(fork.get());
+        }
+        if (!site.trading()) {
+            out.println("Make sure that the old processes can never start again. Then start " + start() + ".");
+            out.println("Resend the ticks since "
+                    + backup.map(found -> found.manifest().all("began").getFirst())
+                            .orElse("the backup") + ", and repeat later key revocations and password changes.");
+        } else if (fork.isPresent()) {
             out.println("Make sure that the old nodes can never start again. Then start " + start() + ".");
             out.println("In a real market, withdrawals then stay frozen until two operators release them.");
         }
     }
 
+    private void forkPipeline() throws IOException {
+        StandaloneFolder folder = new StandaloneFolder(site.analysis());
+        folder.markRestored(Clock.SYSTEM.millis());
+        done(Store.ANALYSIS, "in " + site.analysis() + ", for cluster.partitions=" + folder.partitions());
+    }
+
+    private void database() throws IOException, SQLException {
+        for (Map.Entry<String, SchemaDump> dump : backup().dumps().entrySet()) {
+            if (isUsed(dump.getKey())) {
+                DatabaseOptions login =
+                        Objects.requireNonNull(servers.database().get(dump.getKey()));
+                dump.getValue().load(login);
+                done(Store.DATABASE, dump.getValue().rows() + " rows of " + dump.getKey());
+            }
+        }
+    }
+
+    /** A signal cluster has no place for the reports and secrets of a leftover exchange. */
+    private boolean isUsed(String name) {
+        return site.cluster().isEmpty() || !(name.equals("reporting") || name.startsWith("exchange/"));
+    }
+
+    private List<String> names(Store store) {
+        return backup().names(store).stream()
+                .filter(name -> store != Store.SECRETS || isUsed(name))
+                .toList();
+    }
+
     private void copy(Store store) throws IOException {
-        List<String> names = backup().names(store);
+        List<String> names = names(store);
         for (String name : names) {
             if (!Files.exists(target(store, name))) {
                 PrivateCopy.file(backup().of(store).resolve(name), target(store, name));
@@ -320,6 +357,10 @@ final class Restore {
             if (!key.equals("market-calendar") && !name.startsWith(Site.CONFIG)) {
                 options.append(" --").append(key).append('=').append(target(Store.FILES, name));
             }
+        }
+        if (site.cluster().isPresent()) {
+            return "all members, once one that holds data has the analysis store and every other log.folder is empty"
+                    + (options.isEmpty() ? "" : ", with" + options);
         }
         if (site.layout() == SiteLayout.PLAIN && site.members() > 1) {
             return "all nodes, followed by the other groups" + (options.isEmpty() ? "" : ", with" + options);

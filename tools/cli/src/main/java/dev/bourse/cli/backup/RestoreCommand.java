@@ -4,6 +4,7 @@ import dev.bourse.cli.site.Site;
 import dev.bourse.cli.site.SiteLayout;
 import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.exchange.state.Timeline;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +38,7 @@ import picocli.CommandLine.Unmatched;
         exitCodeOnInvalidInput = 1,
         customSynopsis = "bourse restore DIR [OPTIONS] [--KEY=VALUE...]",
         description = {
-            "Restore a market from a backup and report what was lost.",
+            "Restore a signal service or a market from a backup and report what was lost.",
             "Existing data is never overwritten, so the target stores must be empty. Pass the same settings"
                     + " that you will start the market with, such as exchange.directory and database.url. The"
                     + " restored market starts on a new timeline."
@@ -122,6 +124,12 @@ public final class RestoreCommand implements Callable<Integer> {
         Optional<Backup> backup = isArchive ? Optional.empty() : Optional.of(Backup.open(folder));
         Set<Store> stores = stores(backup);
         Site site = site(backup);
+        if (site.cluster().isPresent()) {
+            // A single server's backup can have a leftover exchange, which a signal cluster does not run.
+            Stream.of(Store.EXCHANGE, Store.CHECKPOINTS)
+                    .filter(store -> !only.contains(store))
+                    .forEach(stores::remove);
+        }
         if (backup.isPresent()) {
             backup.get().requireSupportedVersion();
         }
@@ -183,13 +191,14 @@ public final class RestoreCommand implements Callable<Integer> {
         SiteLayout layout = SiteLayout.PLAIN;
         if (backup.isPresent()) {
             given.provide("exchange.members", backup.get().manifest().text("members"));
+            given.provide(MarketOptions.TRADING, String.valueOf(!backup.get().isOfSignalService()));
             layout = SiteLayout.valueOf(backup.get().manifest().text("layout"));
         }
         if (trading != null) {
             layout = trading ? SiteLayout.TRADING : SiteLayout.PLAIN;
         }
         Site site = Site.of(layout, given);
-        boolean restoresNodes = stores(backup).contains(Store.EXCHANGE);
+        boolean restoresNodes = site.cluster().isEmpty() && stores(backup).contains(Store.EXCHANGE);
         if (restoresNodes && site.nodes().size() < site.members() && timeline == null && !dryRun) {
             throw new StartFailure("--timeline is required, because this restores one of " + site.members()
                     + " nodes and all must use the same timeline. --dry-run shows the next number. For a"

@@ -68,6 +68,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private void backup(Backup backup) throws IOException {
         backup.requireSupportedVersion();
+        Store unused = backup.isOfSignalService() ? Store.EXCHANGE : Store.ANALYSIS;
         Map<String, String> damage = new TreeMap<>();
         for (Store store : Store.values()) {
             Map<String, String> ofStore = backup.damage(store);
@@ -76,7 +77,7 @@ public final class VerifyCommand implements Callable<Integer> {
             if (backup.has(store) && (ofStore.isEmpty() || store == Store.EXCHANGE)) {
                 attempt(() -> read(backup, store));
             } else if (!backup.has(store)
-                    && !List.of(Store.FILES, Store.CHECKPOINTS, Store.ANALYSIS).contains(store)) {
+                    && !List.of(Store.FILES, Store.CHECKPOINTS, unused).contains(store)) {
                 out().println("WARNING: the backup does not include " + store);
             }
         }

@@ -1,12 +1,14 @@
 package dev.bourse.cli.site;
 
 import dev.bourse.exchange.archive.JournalArchive;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.CheckedText;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.servers.EmbeddedPostgres;
+import dev.bourse.standalone.trading.RunDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,9 @@ public record LastStart(SiteLayout layout, Map<String, String> values, Set<Strin
         Settings given = Settings.of(sources);
         List<String> lines = new ArrayList<>(List.of("layout " + layout));
         sources.configFile().ifPresent(file -> lines.add("setting " + CONFIG + "=" + file));
+        if (layout == SiteLayout.PLAIN && !RunDefaults.market(given).trading()) {
+            lines.add("setting " + MarketOptions.TRADING + "=false");
+        }
         Site.KEYS.forEach(key -> given.text(key)
                 .filter(value -> !JournalArchive.isCommand(value) && !value.contains("\n"))
                 .ifPresent(value -> lines.add("setting " + key + "=" + value)));
@@ -59,16 +64,21 @@ public record LastStart(SiteLayout layout, Map<String, String> values, Set<Strin
             throws IOException {
         SettingSources sources = SettingSources.read(arguments, environment);
         Settings given = Settings.of(sources);
-        boolean another = sources.configFile().isPresent()
-                || Stream.of("exchange.directory", "exchange.members")
-                        .anyMatch(key -> given.text(key).isPresent());
+        boolean another = Stream.of("exchange.directory", "exchange.members")
+                .anyMatch(key -> given.text(key).isPresent());
         Optional<LastStart> noted = another || !Files.exists(FILE) ? Optional.empty() : Optional.of(read());
+        if (sources.configFile().isPresent()) {
+            noted = noted.filter(
+                    start -> start.used(Path.of(sources.configFile().get())));
+        }
         if (noted.isEmpty() || !chosen.orElse(noted.get().layout).equals(noted.get().layout)) {
             return Site.of(chosen.orElse(SiteLayout.PLAIN), Settings.of(sources));
         }
         LastStart last = noted.get();
         List<String> all = new ArrayList<>(arguments);
-        Optional.ofNullable(last.values.get(CONFIG)).ifPresent(file -> all.add("--config=" + file));
+        Optional.ofNullable(last.values.get(CONFIG))
+                .filter(file -> sources.configFile().isEmpty())
+                .ifPresent(file -> all.add("--config=" + file));
         Settings settings = Settings.of(SettingSources.read(all, environment));
         last.values.forEach(settings::provide);
         StartFailure.unlessEmpty(last.secrets.stream()
@@ -77,6 +87,15 @@ public record LastStart(SiteLayout layout, Map<String, String> values, Set<Strin
                         + ", because " + FILE + " does not store passwords")
                 .toList());
         return Site.of(last.layout, settings);
+    }
+
+    private boolean used(Path config) {
+        String noted = values.get(CONFIG);
+        return noted != null
+                && Path.of(noted)
+                        .toAbsolutePath()
+                        .normalize()
+                        .equals(config.toAbsolutePath().normalize());
     }
 
     private static LastStart read() throws IOException {

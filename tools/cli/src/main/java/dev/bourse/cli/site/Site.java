@@ -5,11 +5,14 @@ import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.archive.JournalArchive;
 import dev.bourse.gateway.backoffice.users.FirstPassword;
+import dev.bourse.platform.cluster.ClusterOptions;
 import dev.bourse.platform.cluster.replay.LogFolder;
 import dev.bourse.platform.config.CommandSettings;
 import dev.bourse.platform.config.MarketFile;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.servers.EmbeddedPostgres;
 import java.nio.file.Files;
@@ -25,6 +28,8 @@ import java.util.stream.Stream;
 /**
  * The places of all stores of a market, from the settings with which it is started. They need not exist.
  *
+ * @param trading false for a signal service, which needs no journal
+ * @param cluster how to join the cluster of a signal service, as a member without a directory
  * @param members the number of the exchange's nodes
  * @param nodes the directories of those that the settings name
  * @param archive {@code exchange.archive}, if it is a folder
@@ -37,6 +42,8 @@ import java.util.stream.Stream;
  */
 public record Site(
         SiteLayout layout,
+        boolean trading,
+        Optional<ClusterOptions> cluster,
         int members,
         List<Path> nodes,
         Optional<Path> archive,
@@ -84,6 +91,12 @@ public record Site(
                             "marketdata.snapshot-folder",
                             "reporting.snapshot-folder",
                             "log.folder",
+                            "cluster.join",
+                            "cluster.name",
+                            "cluster.host",
+                            "cluster.members",
+                            "cluster.size",
+                            "cluster.minimum",
                             "history.folder",
                             "history.snapshot-folder",
                             "database.folder",
@@ -115,8 +128,13 @@ public record Site(
         EmbeddedPostgres.GROUPS.forEach(
                 group -> DatabaseOptions.ifSet(settings, group).ifPresent(login -> databases.put(group, login)));
         Path history = settings.path("history.folder", Path.of("data", "history"));
+        Map<String, Path> files = files(settings);
+        boolean trading = settings.flag(MarketOptions.TRADING, true);
+        Optional<ClusterOptions> cluster = trading ? Optional.empty() : cluster(settings);
         Site site = new Site(
                 layout,
+                trading,
+                cluster,
                 members,
                 nodes,
                 settings.text("exchange.archive")
@@ -128,11 +146,25 @@ public record Site(
                 RedisAddress.from(settings),
                 settings.path("redis.folder", Path.of("data", "redis")),
                 history,
-                settings.text(LogFolder.KEY).map(Path::of).orElse(LogFolder.STANDALONE),
+                settings.text(LogFolder.KEY)
+                        .map(Path::of)
+                        .orElse(cluster.isPresent() ? LogFolder.ofCluster(settings) : LogFolder.STANDALONE),
                 checkpoints(settings, gateway, history),
-                files(settings));
+                files);
         CommandSettings.requireValid(settings);
         return site;
+    }
+
+    private static Optional<ClusterOptions> cluster(Settings settings) {
+        boolean configured = Stream.of("cluster.members", "cluster.size", "cluster.minimum", "log.folders")
+                .anyMatch(key -> settings.local(key).isPresent());
+        if (!settings.flag("cluster.join", configured)) {
+            return Optional.empty();
+        }
+        if (settings.text("cluster.config").isEmpty()) {
+            Application.provideClusterXml(settings);
+        }
+        return Optional.of(ClusterOptions.from(settings, true).withoutFolder());
     }
 
     private static List<Path> nodes(SiteLayout layout, int members, Settings settings) {

@@ -149,6 +149,19 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aSignalServiceNeedsItsPipelineStateInsteadOfAJournal() throws IOException {
+        String[] options = {"--trading.enabled=false", "--skip=database", "--log.folder=" + folder.resolve("analysis")};
+        assertThat(run(new BackupCommand(), "old", options)).isOne();
+        assertThat(said).contains("there is no pipeline state").doesNotContain("journal");
+
+        write("analysis/ticks/0.log", "");
+        assertThat(run(new BackupCommand(), "old", options)).isZero();
+        assertThat(said).doesNotContain("exchange");
+        assertThat(verify()).isZero();
+        assertThat(said).doesNotContain("exchange");
+    }
+
+    @Test
     void aFileThatIsConvertedDuringTheCopyIsThereOnceAndWhole() throws IOException {
         Path text = write("live/journal/1.tsv", "a");
 
