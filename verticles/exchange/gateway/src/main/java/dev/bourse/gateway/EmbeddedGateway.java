@@ -1,8 +1,10 @@
 package dev.bourse.gateway;
 
+import dev.bourse.admin.GatewayEndpoint;
+import dev.bourse.admin.GatewayVerticle;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.alerts.AnalysisChecks;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
 import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
 import dev.bourse.gateway.backoffice.routing.RoutingOptions;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
@@ -151,7 +153,7 @@ public final class EmbeddedGateway {
         return gateway.users()
                 .follow(server::closeUnauthenticated)
                 .compose(loaded -> {
-                    gateway.exchange().begin(gateway.options().market());
+                    gateway.exchange().begin(gateway.options().admin().market());
                     return gateway.exchange().declared();
                 })
                 .compose(declared -> server.start());
@@ -174,7 +176,7 @@ public final class EmbeddedGateway {
 
     /** The address for other groups in this process. */
     public GatewayEndpoint endpoint() {
-        return GatewayEndpoint.of(gateway.options(), port());
+        return GatewayEndpoint.of(gateway.options().admin(), port());
     }
 
     /** The sessions that ended after the one with the given number. */

@@ -1,19 +1,21 @@
 package dev.bourse.gateway.call;
 
+import dev.bourse.admin.access.FirmRight;
+import dev.bourse.admin.access.FirmRole;
+import dev.bourse.admin.access.Principal;
+import dev.bourse.admin.call.Request;
+import dev.bourse.admin.identity.AccountClaim;
+import dev.bourse.admin.identity.Affiliation;
+import dev.bourse.admin.identity.FirmMembership;
+import dev.bourse.admin.identity.User;
+import dev.bourse.admin.identity.Users;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.order.OrderKey;
-import dev.bourse.gateway.access.FirmRight;
-import dev.bourse.gateway.access.FirmRole;
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.identity.AccountClaim;
-import dev.bourse.gateway.identity.Affiliation;
-import dev.bourse.gateway.identity.FirmMembership;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.order.OrderKeys;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -77,13 +79,7 @@ public final class AccountAccess {
     /** The limits of the caller's API key for an order. Fails if the key may not trade the instrument. */
     public static OrderKey keyLimits(Principal principal, ListedInstrument instrument) {
 
-        return principal
-                .limits()
-                .forOrder(
-                        principal.credential(),
-                        instrument.symbol(),
-                        instrument::isNamed,
-                        instrument.quote().symbol());
+        return OrderKeys.of(principal.limits(), principal.credential(), instrument);
     }
 
     /** Whether the caller may see an account. */

@@ -1,12 +1,13 @@
 package dev.bourse.gateway.restore;
 
+import dev.bourse.admin.store.AuditLog;
+import dev.bourse.admin.store.Mismatch;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.port.CheckedStore;
 import dev.bourse.gateway.port.CheckedStore.State;
 import dev.bourse.platform.bus.Retry;
@@ -180,7 +181,7 @@ public final class StoreChecks {
         }
 
         private Future<Optional<Mismatch>> mismatch(State found) {
-            Optional<Mismatch> ofPosition = Mismatch.ofPosition(
+            Optional<Mismatch> ofPosition = JournalMismatches.ofPosition(
                     store, found, exchange.model().timelines(), exchange.model().applied());
             boolean unchanged = found.id() == declaredId && found.progress() >= declared && settled <= declared;
             if (ofPosition.isPresent() || unchanged) {
@@ -202,10 +203,11 @@ public final class StoreChecks {
 
         private Optional<Mismatch> explain(State found, RejectReason reason, long expected) {
             if (reason == RejectReason.OTHER_STORE) {
-                return Optional.of(Mismatch.ofOtherStore(store, found, expected))
+                return Optional.of(JournalMismatches.ofOtherStore(store, found, expected))
                         .filter(other -> found.id() != expected);
             }
-            return Optional.of(Mismatch.ofOldStore(store, found, expected)).filter(old -> found.progress() < expected);
+            return Optional.of(JournalMismatches.ofOldStore(store, found, expected))
+                    .filter(old -> found.progress() < expected);
         }
 
         /** The position is stored last, so that the next start repeats any step that a failure has interrupted. */

@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.bourse.admin.audit.AuditEntry;
+import dev.bourse.admin.audit.AuditQuery;
+import dev.bourse.admin.store.AuditLog;
+import dev.bourse.admin.store.Folder;
+import dev.bourse.admin.store.database.Tables;
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.gateway.TestDatabase;
-import dev.bourse.gateway.audit.AuditEntry;
-import dev.bourse.gateway.audit.AuditQuery;
-import dev.bourse.gateway.backoffice.store.Folder;
-import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
@@ -103,7 +104,7 @@ class AuditLogIT {
         add(now - 3_660 * DAY, "old");
         add(now - 3_650 * DAY, "newer");
 
-        on(database::deleteOldEntries);
+        on(() -> database.deleteExpired().mapEmpty());
 
         assertThat(read()).containsExactly("newer", "~gateway");
         assertThat(check().fault()).isEmpty();
@@ -126,7 +127,7 @@ class AuditLogIT {
         };
         database = new GatewayDatabase(connections, SECRET, "other", 100, Duration.ofDays(3_653), jumped);
 
-        on(database::deleteOldEntries);
+        on(() -> database.deleteExpired().mapEmpty());
 
         assertThat(read()).containsExactly("ann");
     }
