@@ -52,6 +52,7 @@ class SignalBackupIT {
     private Path folder;
 
     private int minutes;
+private String earlyCursor = "";
 
     private record Results(List<JsonObject> states, List<JsonObject> signals, String history) {}
 
@@ -116,7 +117,8 @@ class SignalBackupIT {
         while (minutes < 60) {
             send(minutes++);
         }
-        FutureTask<String> backup = new FutureTask<>(() -> shell("./bourse backup backups " + options));
+        earlyCursor = api.get("analysis/signals?after=latest").getString("cursor");
+FutureTask<String> backup = new FutureTask<>(() -> shell("./bourse backup backups " + options));
         Thread.ofPlatform().start(backup);
         await().pollInterval(Duration.ofMillis(100)).until(() -> {
             send(minutes++);
@@ -145,6 +147,7 @@ class SignalBackupIT {
         assertThat(restored.send("GET", "analysis/signals?after=" + lostCursor, "")
                         .body())
                 .contains("no-longer-kept");
+assertThat(restored.rows("analysis/signals?after=" + earlyCursor, "signals")).isNotEmpty();
     }
 
     /** Waits until the history has all bars and signals, and nothing changes. */

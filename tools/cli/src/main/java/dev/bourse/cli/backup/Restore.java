@@ -1,5 +1,6 @@
 package dev.bourse.cli.backup;
 
+import dev.bourse.admin.store.database.DatabaseIdentity;
 import dev.bourse.cli.site.Site;
 import dev.bourse.cli.site.SiteLayout;
 import dev.bourse.database.DatabaseOptions;
@@ -248,6 +249,9 @@ final class Restore {
                 DatabaseOptions login =
                         Objects.requireNonNull(servers.database().get(dump.getKey()));
                 dump.getValue().load(login);
+if (dump.getKey().equals("gateway")) {
+DatabaseIdentity.markRestored(login);
+}
                 done(Store.DATABASE, dump.getValue().rows() + " rows of " + dump.getKey());
             }
         }

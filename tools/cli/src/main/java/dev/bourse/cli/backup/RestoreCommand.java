@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,7 +43,10 @@ import picocli.CommandLine.Unmatched;
                     + " restored market starts on a new timeline."
         })
 public final class RestoreCommand implements Callable<Integer> {
-    @Spec
+    /** A single server's backup can have a leftover exchange, which a signal cluster does not run. */
+private static final Set<Store> OF_EXCHANGE = Set.of(Store.EXCHANGE, Store.CHECKPOINTS);
+
+@Spec
     private @Nullable CommandSpec spec;
 
     @Parameters(
@@ -124,12 +126,7 @@ public final class RestoreCommand implements Callable<Integer> {
         Optional<Backup> backup = isArchive ? Optional.empty() : Optional.of(Backup.open(folder));
         Set<Store> stores = stores(backup);
         Site site = site(backup);
-        if (site.cluster().isPresent()) {
-            // A single server's backup can have a leftover exchange, which a signal cluster does not run.
-            Stream.of(Store.EXCHANGE, Store.CHECKPOINTS)
-                    .filter(store -> !only.contains(store))
-                    .forEach(stores::remove);
-        }
+stores.removeIf(store -> site.cluster().isPresent() && OF_EXCHANGE.contains(store) && !only.contains(store));
         if (backup.isPresent()) {
             backup.get().requireSupportedVersion();
         }

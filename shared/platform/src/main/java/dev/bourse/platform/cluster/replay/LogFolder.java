@@ -58,8 +58,8 @@ public final class LogFolder {
                         : Future.failedFuture(
                                 new StartFailure(key + ": is " + value + ", but the pipeline state in " + folder.get()
                                         + " was computed with " + stored + ". Use the original --" + key
-                                        + ". To start over, stop all processes and delete that directory, or choose another"
-                                        + " --log.folder")));
+                                        + ". To start over, stop all processes and delete that directory, or choose"
+ + " another --log.folder")));
     }
 
     /** Records a setting that an operator has changed at runtime. */
