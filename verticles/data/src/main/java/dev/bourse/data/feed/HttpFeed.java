@@ -4,6 +4,7 @@ import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AllowedHosts;
 import dev.bourse.platform.http.Certificate;
 import dev.bourse.platform.http.CertificateFiles;
 import dev.bourse.platform.http.ConnectionGuard;
@@ -17,6 +18,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,10 @@ public final class HttpFeed extends LiveFeed {
         tls = CertificateFiles.from(settings, "data");
         tokens = NetworkFeeds.tokens(settings, "data.http.tokens", "data.http.address", address);
         http = HttpOptions.from(settings);
+        if (!tokens.isOpen()) {
+            // The host check prevents DNS rebinding, which gains nothing without a token.
+            http = new HttpOptions(new AllowedHosts(List.of("*")), http.proxies());
+        }
     }
 
     @Override
