@@ -482,7 +482,7 @@ paths:
           application/json:
             schema: {$ref: '#/components/schemas/AcceptedInvitation'}
       responses:
-        '201':
+        '200':
           description: The tokens of the new session
           content:
             application/json:
@@ -4924,7 +4924,6 @@ components:
       examples: [{user: ann, token: TOKEN, password: correct horse battery}]
     Caller:
       type: object
-      additionalProperties: false
       required: [user, role, credential]
       properties:
         user: {type: string, maxLength: 64}

@@ -74,7 +74,8 @@ class PrivateAccessIT {
         operator = stranger.operator(folder.resolve(".bourse/gateway"));
         trade("14:30", 105);
         await().pollInterval(Polling.SLOW)
-                .untilAsserted(() -> assertThat(operator.get("analysis/states/IBM").encode()).contains("\"105"));
+                .untilAsserted(() ->
+                        assertThat(operator.get("analysis/states/IBM").encode()).contains("\"105"));
     }
 
     @AfterAll
@@ -182,7 +183,7 @@ class PrivateAccessIT {
                         accept("ann", latest),
                         accept("ann", latest)))
                 .map(HttpResponse::statusCode)
-                .containsExactly(401, 401, 401, 201, 401);
+                .containsExactly(401, 401, 401, 200, 401);
         assertThat(operator.post("invitations", "{'user':'ann'}").getString("code"))
                 .isEqualTo("user-exists");
     }

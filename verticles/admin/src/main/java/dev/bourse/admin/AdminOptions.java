@@ -6,6 +6,7 @@ import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.AccessPolicy;
+import dev.bourse.platform.http.CertificateFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,15 +22,12 @@ public record AdminOptions(
         MarketOptions market,
         AccessPolicy access,
         HostPort address,
-        Optional<Tls> tls,
+        Optional<CertificateFiles> tls,
         StorageOptions storage,
         IdentityOptions identity,
         NetworkOptions network,
         WebhookTargets webhooks) {
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "::1", "[::1]");
-
-    /** A certificate and its key, as PEM files. */
-    public record Tls(Path certificate, Path key) {}
 
     /** Reads the options. An invalid value becomes a fault of the settings. */
     public static AdminOptions from(Settings settings) {
@@ -56,17 +54,10 @@ public record AdminOptions(
      * The certificate for a listener. It is required, except on loopback or with {@code gateway.plain} behind a TLS
      * proxy.
      */
-    public static Optional<Tls> requireTls(Settings settings, String hostKey, String host) {
+    public static Optional<CertificateFiles> requireTls(Settings settings, String hostKey, String host) {
         boolean local = LOOPBACK.contains(host);
-        Optional<Path> certificate = settings.readableFile("gateway.tls-certificate");
-        Optional<Path> key = settings.readableFile("gateway.tls-key");
+        Optional<CertificateFiles> tls = CertificateFiles.from(settings, "gateway");
         boolean plain = settings.flag("gateway.plain", false);
-        if (certificate.isPresent() != key.isPresent()) {
-            settings.fault(
-                    certificate.isPresent() ? "gateway.tls-key" : "gateway.tls-certificate",
-                    "is missing, the certificate and key must be set together");
-        }
-        Optional<Tls> tls = certificate.flatMap(file -> key.map(keyFile -> new Tls(file, keyFile)));
         if (tls.isEmpty() && !plain && !local) {
             settings.fault(
                     hostKey,

@@ -37,7 +37,7 @@ public record ClientAdmission(
             Clock clock,
             Telemetry telemetry) {
         return new ClientAdmission(
-                options.tls().map(files -> new Certificate(vertx, files.certificate(), files.key(), telemetry)),
+                options.tls().map(files -> files.open(vertx, telemetry)),
                 guard(options.network().connections(), clock, telemetry),
                 signatures,
                 new RateLimiter(clock, options.network().rates(), users, telemetry),

@@ -1,6 +1,7 @@
 package dev.bourse.admin;
 
 import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.http.CertificateFiles;
 import dev.bourse.platform.http.Origin;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -30,6 +31,6 @@ public record GatewayEndpoint(String host, int port, Optional<Path> certificate)
     /** The endpoint of a gateway that listens on this port. */
     public static GatewayEndpoint of(AdminOptions options, int port) {
         return new GatewayEndpoint(
-                options.address().local().host(), port, options.tls().map(AdminOptions.Tls::certificate));
+                options.address().local().host(), port, options.tls().map(CertificateFiles::certificate));
     }
 }

@@ -126,6 +126,19 @@ class AdminGroupIT {
         }
     }
 
+    @Test
+    void anOperatorCompletesARegistrationBecauseThereIsNoKyc() {
+        start("");
+        String[] json = {"Content-Type", "application/json"};
+        String[] operator = {"Content-Type", "application/json", "Authorization", "Bearer " + logIn()};
+        send("POST", "user", JsonObject.of("user", "ann", "password", PASSWORD).encode(), json);
+
+        assertThat(send("GET", "users/ann", "", operator).body()).contains("selfRegistered");
+        assertThat(send("PUT", "users/ann", "{\"enabled\":true}", operator).body())
+                .contains("creationTime")
+                .doesNotContain("selfRegistered");
+    }
+
     private void start(String accepted) {
         stopAdmin();
         admin.deploy(

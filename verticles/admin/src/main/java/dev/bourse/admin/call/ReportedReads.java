@@ -65,7 +65,8 @@ public final class ReportedReads {
                 && users.user(request.principal().user())
                         .filter(User::mayExport)
                         .isEmpty()) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "SQL queries require the export permission. Ask an operator");
+            throw Problem.of(
+                    ErrorCode.PERMISSION_MISSING, "SQL queries require the export permission. Ask an operator");
         }
         AuditEntry entry = entry(request);
         List<?> read = List.of(entry.caller(), entry.call(), entry.parameters(), entry.outcome());

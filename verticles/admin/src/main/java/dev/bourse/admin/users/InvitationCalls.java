@@ -67,7 +67,7 @@ record InvitationCalls(
                 // Checked again, because the same token may have been used during the hashing.
                 .compose(hash -> feature.changes()
                         .change(name, latest -> requireValid(token, latest).withPassword(hash, false)))
-                .map(stored -> Reply.created(feature.beginSession(name)));
+                .map(stored -> Reply.ok(feature.beginSession(name)));
     }
 
     private User requireValid(String token, @Nullable User user) {

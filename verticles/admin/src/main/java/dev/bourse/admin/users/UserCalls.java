@@ -2,7 +2,9 @@ package dev.bourse.admin.users;
 
 import static dev.bourse.platform.api.ApiDocument.unlessFalse;
 
+import dev.bourse.admin.call.AdminContext;
 import dev.bourse.admin.call.Calls;
+import dev.bourse.admin.call.ExchangeView;
 import dev.bourse.admin.call.Request;
 import dev.bourse.admin.identity.FirmMembership;
 import dev.bourse.admin.identity.Password;
@@ -37,22 +39,23 @@ final class UserCalls {
     private final SecureRandom random;
     private final Clock clock;
     private final int maxUsers;
+    private final boolean hasExchange;
 
     /** @param maxUsers maximum number of users, without registered ones that are not verified yet */
     UserCalls(
-            Users users,
+            AdminContext admin,
             UserChanges changes,
             Sessions sessions,
             Passwords passwords,
             SecureRandom random,
-            Clock clock,
             int maxUsers) {
-        this.users = users;
+        users = admin.users();
+        hasExchange = !admin.exchange().equals(ExchangeView.NONE);
         this.changes = changes;
         this.sessions = sessions;
         this.passwords = passwords;
         this.random = random;
-        this.clock = clock;
+        clock = admin.clock();
         this.maxUsers = maxUsers;
     }
 
@@ -176,6 +179,10 @@ final class UserCalls {
                     ErrorCode.LAST_OPERATOR, "The last operator cannot be disabled. Create another operator first");
         }
         return changes.change(user.name(), newest -> newest.withEnabled(enabled))
+                // Without KYC, the operator's decision is what completes a registration.
+                .compose(changed -> user.registered() && !hasExchange
+                        ? changes.change(user.name(), User::permanent)
+                        : Future.succeededFuture())
                 .map(changed -> Reply.ok(details(requestedUser(request))));
     }
 

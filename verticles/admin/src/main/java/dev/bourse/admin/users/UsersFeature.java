@@ -88,7 +88,7 @@ public final class UsersFeature implements Feature {
         });
         factors = new SecondFactors(users, changes, codes, admin.clock());
         identity = new IdentityCalls(admin, changes, sessions, sessionStore, passwords, factors, random, options);
-        userCalls = new UserCalls(users, changes, sessions, passwords, random, admin.clock(), options.maxUsers());
+        userCalls = new UserCalls(admin, changes, sessions, passwords, random, options.maxUsers());
         telemetry.gauge("gateway.sessions", "Active sessions", sessions::size);
         telemetry.gauge("gateway.sessions.reused", "refresh tokens that were used twice", sessions::reused);
         telemetry.gauge("gateway.nonces", "nonces of signed requests in memory", signatures::remembered);

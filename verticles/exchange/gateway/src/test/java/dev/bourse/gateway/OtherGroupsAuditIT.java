@@ -122,7 +122,7 @@ class OtherGroupsAuditIT {
 
         assertThatThrownBy(() -> record(ann, report.copy().put("call", "changeRole")))
                 .hasMessageContaining("queryHistory");
-        assertThatThrownBy(() -> record("forged", report)).hasMessageContaining("did not record");
+        assertThatThrownBy(() -> record("forged", report)).hasMessageContaining("The access token is invalid");
         assertThatThrownBy(() -> ReadLog.at(vertx, Optional::empty)
                         .record(ann, CLIENT, new Api.ReportedRead(report))
                         .await())

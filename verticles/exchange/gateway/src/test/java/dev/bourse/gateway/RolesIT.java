@@ -88,8 +88,8 @@ class RolesIT {
                 token = changes(made, gateway.call(made, token)) ? gateway.logIn(name, TestGateway.PASSWORD) : token;
                 token = changes(made, bySocket(made, token)) ? gateway.logIn(name, TestGateway.PASSWORD) : token;
                 logged.put(made.operation(), logged(auditor, name, made.operation()));
-                boolean monitoring =
-                        made.method().equals("GET") && made.path().matches("/v1/(system|overview|routing/book).*");
+                boolean monitoring = made.method().equals("GET")
+                        && made.path().matches("/v1/(caller|system|overview|routing/book).*");
                 expected.put(made.operation(), monitoring ? List.of() : List.of(name, name));
             }
         }

@@ -39,6 +39,7 @@ public enum ErrorCode {
     WRONG_CODE(403, "The 2FA code is incorrect or has already been used"),
     NO_SECOND_FACTOR(409, "The user has not set up two-factor authentication (2FA)"),
     NOT_ALLOWED(403, "The client's role does not permit this request"),
+    PERMISSION_MISSING(403, "An operator must grant the user a permission"),
     SCOPE_MISSING(403, "The API key does not have the required scope"),
     ADDRESS_NOT_ALLOWED(403, "The API key may not be used from this address"),
     NOT_ENTITLED(403, "This order book depth requires an entitlement key or an access token"),
