@@ -472,26 +472,29 @@ class ProxyIT {
                     .contains("gateway");
             assertThat(Program.run("curl", "-sS", origin).text()).contains("certificate");
             assertThat(Program.run("curl", "-sS", "http://" + address).code()).isNotZero();
-
-            BlockingQueue<String> received = new LinkedBlockingQueue<>();
-            var socket = client.newWebSocketBuilder()
-                    .header("Origin", origin)
-                    .buildAsync(URI.create("wss://" + address + "/v1/stream"), new Listener() {
-                        @Override
-                        public CompletionStage<?> onText(
-                                java.net.http.WebSocket from, CharSequence text, boolean last) {
-                            return CompletableFuture.completedStage(received.add(text.toString()));
-                        }
-                    })
-                    .join();
-            ServerWebSocket upstream = next(SOCKETS);
-            upstream.textMessageHandler(upstream::writeTextMessage);
-            socket.sendText("echo", true).join();
-            assertThat(next(received)).isEqualTo("echo");
+            assertEcho(client, address);
         } finally {
             client.shutdownNow();
             web.stop().await();
         }
+    }
+
+    private static void assertEcho(java.net.http.HttpClient client, String address) throws InterruptedException {
+
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        var socket = client.newWebSocketBuilder()
+                .header("Origin", "https://" + address)
+                .buildAsync(URI.create("wss://" + address + "/v1/stream"), new Listener() {
+                    @Override
+                    public CompletionStage<?> onText(java.net.http.WebSocket from, CharSequence text, boolean last) {
+                        return CompletableFuture.completedStage(received.add(text.toString()));
+                    }
+                })
+                .join();
+        ServerWebSocket upstream = next(SOCKETS);
+        upstream.textMessageHandler(upstream::writeTextMessage);
+        socket.sendText("echo", true).join();
+        assertThat(next(received)).isEqualTo("echo");
     }
 
     private static Answer call(WebGroup web, HttpMethod method, String uri, Map<String, String> headers, String body)
