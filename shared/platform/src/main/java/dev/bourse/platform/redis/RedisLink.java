@@ -2,6 +2,7 @@ package dev.bourse.platform.redis;
 
 import dev.bourse.platform.flow.Backoff;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
@@ -133,14 +134,22 @@ public final class RedisLink {
      * Redis refuses the user or the password.
      */
     public Future<Void> connected(Duration within) {
-        if (isConnected()) {
-            return Future.succeededFuture();
-        }
+        Promise<Void> result = Promise.promise();
+        poll(within, result);
+        return result.future();
+    }
+
+    /** Completes one promise, because a chain with a future for each poll overflows the stack. */
+    private void poll(Duration within, Promise<Void> result) {
         boolean refused = problem instanceof ErrorType error && !error.is("LOADING");
-        return refused || within.isNegative()
-                ? Future.failedFuture(
-                        new RedisUnavailableException("cannot connect to Redis at " + address + ": " + reason(problem)))
-                : vertx.timer(POLL.toMillis()).compose(later -> connected(within.minus(POLL)));
+        if (isConnected()) {
+            result.complete();
+        } else if (refused || within.isNegative()) {
+            String message = "cannot connect to Redis at " + address + ": " + reason(problem);
+            result.fail(new RedisUnavailableException(message));
+        } else {
+            vertx.timer(POLL.toMillis()).onComplete(later -> poll(within.minus(POLL), result), result::fail);
+        }
     }
 
     private static String reason(@Nullable Throwable failure) {
