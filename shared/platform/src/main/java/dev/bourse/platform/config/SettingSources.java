@@ -54,6 +54,7 @@ public final class SettingSources {
             "reporting",
             "history",
             "fix",
+            "calendar",
             "redis",
             "database");
 

@@ -58,7 +58,8 @@ class PodsIT {
         printf 'date,symbol,open,high,low,close,volume\\n' > days.csv
         printf '2026-02-%s,ACME,100,101,99,99.75,1000\\n' 25 26 27 >> days.csv
         BOURSE_HEAP=512m bourse history import days.csv --folder=/data/history --calendar=$BOURSE_CALENDAR
-        printf 'INPUTS = ["last"]\\nCLASSES = ["LOW", "HIGH"]\\ndef classify(state): return "HIGH"\\n' > mine.py
+        printf 'INPUTS = ["last"]\\nCLASSES = ["LOW", "HIGH"]\\nRESTING = "LOW"\\n' > mine.py
+        echo 'def classify(state): return "HIGH"' >> mine.py
         BOURSE_REDIS_URL=$DEFAULT_USER bourse engine put mine mine.py
         """;
 
