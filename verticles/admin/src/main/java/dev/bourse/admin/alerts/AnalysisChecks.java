@@ -41,6 +41,7 @@ public interface AnalysisChecks {
                 .compose(origin -> http.request(new RequestOptions()
                         .setMethod(HttpMethod.POST)
                         .setAbsoluteURI(origin + "/v1/analysis/checks")
+                        .setSslOptions(origin.clientTls())
                         .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                         .setTimeout(TIMEOUT_MILLIS)))
                 .compose(request -> request.send(new Api.MarketConditions()

@@ -48,7 +48,10 @@ public interface AnalysisBooks {
         return symbol -> {
             String url = "%s/v1/analysis/books/%s?depth=%s"
                     .formatted(web, URLEncoder.encode(symbol, StandardCharsets.UTF_8), VenueQuotes.DEPTH);
-            RequestOptions get = new RequestOptions().setAbsoluteURI(url).setTimeout(timeout.toMillis());
+            RequestOptions get = new RequestOptions()
+                    .setAbsoluteURI(url)
+                    .setSslOptions(web.clientTls())
+                    .setTimeout(timeout.toMillis());
             return SafeRequests.send(
                             vertx,
                             () -> http.request(get)
