@@ -1,9 +1,10 @@
 import { Alerts } from './alerts.ts';
-import { channelAt } from './channel.ts';
+import { channelAt, runtime, type OpenChannel } from './channel.ts';
 import { Chat } from './chat.ts';
 import { systemClock, type Clock } from './clock.ts';
 import { EventStream, type EventStreamListener } from './event-stream.ts';
 import { Firm } from './firm.ts';
+import { handshakeAt } from './handshake.ts';
 import { followBooks, followEvents, followPatterns, followSignals, followTrades } from './loops.ts';
 import { MarketStream, type MarketStreamListener } from './market-stream.ts';
 import { Preferences } from './preferences.ts';
@@ -64,11 +65,13 @@ export interface Options {
   readonly cookie?: boolean;
   /** Called when a session started with `session.signIn` ends. */
   readonly ended?: () => void;
+  /** Returns another client's session to use for a URL. */
+  readonly sessionFor?: (url: URL) => Session | undefined;
 }
 
 /**
- * A Bourse client. Authenticate with `user` and `password`, or with an API `key` and `secret`. Public market data needs
- * no credentials.
+ * A Bourse client. Authenticate with `user` and `password`, or with an API `key` and `secret`. Market data and signals
+ * need no credentials, unless the service is private.
  *
  * In responses, decimals are strings and times are microseconds since the Unix epoch. Failed requests throw a
  * `Problem`.
@@ -171,7 +174,7 @@ export class Bourse {
     if (channel === 'signals') {
       return this.signals({ symbols: patterns, missed }) as AsyncGenerator<ChannelItems[C]>;
     }
-    const open = channelAt(this.urlOf(channel === 'trades' ? '/v1/marketdata/stream' : '/v1/analysis/stream'));
+    const open = this.channelTo(channel === 'trades' ? '/v1/marketdata/stream' : '/v1/analysis/stream');
     return followPatterns(open, this.clock, channel, patterns, missed) as AsyncGenerator<ChannelItems[C]>;
   }
 
@@ -180,12 +183,12 @@ export class Bourse {
    * `no-longer-kept` if the cursor has expired.
    */
   signals(options: SignalOptions = {}): AsyncGenerator<Schema<'Signal'>> {
-    return followSignals(channelAt(this.urlOf('/v1/analysis/stream')), this.clock, options);
+    return followSignals(this.channelTo('/v1/analysis/stream'), this.clock, options);
   }
 
   /** Creates a callback-based stream of order books and trades for multiple instruments on one connection. */
   marketStream(listener: MarketStreamListener): MarketStream {
-    return new MarketStream(channelAt(this.urlOf('/v1/marketdata/stream')), this.clock, listener);
+    return new MarketStream(this.channelTo('/v1/marketdata/stream'), this.clock, listener);
   }
 
   // --- trading --------------------------------------------------------------------------------------
@@ -321,8 +324,7 @@ export class Bourse {
         if (concernsCode(error) || !(error instanceof Problem) || epoch !== this.session.epoch) {
           throw error;
         }
-        const token = sent?.['authorization']?.slice(BEARER.length);
-        if (error.status === 401 && error.code !== 'wrong-password' && !hasNewToken && this.session.rejected(token)) {
+        if (error.status === 401 && error.code !== 'wrong-password' && !hasNewToken && this.rejected(url, sent)) {
           hasNewToken = true;
           continue;
         }
@@ -339,6 +341,24 @@ export class Bourse {
     }
   }
 
+  private channelTo(path: string): OpenChannel {
+    const url = this.urlOf(path);
+    const headers = async (): Promise<Headers> =>
+      runtime.signsHandshakes ? this.headersOf('GET', url, '') : bearer(await this.sessionFor(url).token());
+    return channelAt(
+      url,
+      handshakeAt(url, headers, (sent) => this.rejected(url, sent)),
+    );
+  }
+
+  private sessionFor(url: URL): Session {
+    return this.options.sessionFor?.(url) ?? this.session;
+  }
+
+  private rejected(url: URL, sent: Headers | undefined): boolean {
+    return this.sessionFor(url).rejected(sent?.['authorization']?.slice(BEARER.length));
+  }
+
   private async headersOf(method: string, url: URL, body: string): Promise<Headers> {
     const signature = await this.signatureOf(method, url, body);
     if (signature !== undefined) {
@@ -350,7 +370,7 @@ export class Bourse {
         'bourse-signature': signature.signature,
       };
     }
-    return bearer(await this.session.token());
+    return bearer(await this.sessionFor(url).token());
   }
 
   private async signatureOf(method: string, url: URL, body: string): Promise<Signature | undefined> {

@@ -1,7 +1,9 @@
 import { pauseBefore, type Clock } from './clock.ts';
+import type { Problem } from './request.ts';
 
 const TIMEOUT = 5_000;
 const CHECK_INTERVAL = 2_500;
+const ABNORMAL_CLOSURE = 1006;
 
 /** A message in JSON. */
 export type Message = Readonly<Record<string, any>>;
@@ -16,32 +18,60 @@ export interface ChannelEvents {
   opened(): void;
   message(message: Message): void;
   /** Called once, but not if this side closed the WebSocket. */
-  closed(code: number): void;
+  closed(code: number, refusal?: Problem): void;
 }
 
 export type OpenChannel = (events: ChannelEvents) => Channel;
 
-/** What the client takes from the browser. `node.ts` adds what Node.js lacks. */
-export const runtime = { WebSocket: globalThis.WebSocket };
+/** Authenticates the opening of a WebSocket. */
+export interface Handshake {
+  headers(): Promise<Readonly<Record<string, string>>>;
+  /** Called if the WebSocket did not open, with any error from `headers`. Returns the reason if it is permanent. */
+  refusal(error?: unknown): Promise<Problem | undefined>;
+}
+
+/** A browser cannot send headers with a handshake, so it puts the token in the URL. `node.ts` replaces this. */
+export const runtime = {
+  signsHandshakes: false,
+  connect: (url: string, { authorization }: Readonly<Record<string, string>>): WebSocket =>
+    new WebSocket(url + (authorization?.replace('Bearer ', '?access_token=') ?? '')),
+};
 
 /** Opens WebSockets at an address that begins with `http` or `https`. */
-export function channelAt(url: URL): OpenChannel {
+export function channelAt(url: URL, handshake?: Handshake): OpenChannel {
   return (events) => {
-    const socket = new runtime.WebSocket(url.href.replace(/^http/, 'ws'));
-    socket.onerror = () => undefined; // A close event follows. Node.js would throw without a listener.
-    socket.onopen = () => events.opened();
-    socket.onmessage = ({ data }) => events.message(JSON.parse(data as string) as Message);
-    socket.onclose = ({ code }) => events.closed(code);
+    let socket: WebSocket | undefined;
+    let hasOpened = false;
+    let isWanted = true;
+    const closed = async (code: number, error?: unknown): Promise<void> => {
+      const refusal = isWanted && !hasOpened ? await handshake?.refusal(error) : undefined;
+      if (isWanted) {
+        events.closed(code, refusal);
+      }
+    };
+    const connect = (headers = {}): void => {
+      socket = runtime.connect(url.href.replace(/^http/, 'ws'), headers);
+      socket.onerror = () => undefined; // A close event follows. Node.js would throw without a listener.
+      socket.onopen = () => {
+        hasOpened = true;
+        events.opened();
+      };
+      socket.onmessage = ({ data }) => isWanted && events.message(JSON.parse(data as string) as Message);
+      socket.onclose = ({ code }) => closed(code);
+    };
+    Promise.resolve(handshake?.headers()).then(
+      (headers) => isWanted && connect(headers),
+      (error: unknown) => closed(ABNORMAL_CLOSURE, error),
+    );
     return {
       send: (message) => {
-        if (socket.readyState === socket.OPEN) {
+        if (socket !== undefined && socket.readyState === socket.OPEN) {
           socket.send(JSON.stringify(message));
         }
       },
       close: () => {
-        socket.onclose = null;
-        socket.onmessage = null;
-        socket.close();
+        isWanted = false;
+        socket?.close();
       },
     };
   };
@@ -52,6 +82,8 @@ export interface ChannelListener {
   message(message: Message): void;
   /** The server closed the connection, or it did not open. */
   closed?(code: number): void;
+  /** The channel has stopped, because retrying would not help. */
+  refused?(problem: Problem): void;
   /** A connection has ended, for any reason. */
   released(): void;
   /** No message has arrived for 2.5 s. The listener can send a ping. */
@@ -130,8 +162,11 @@ export class ReconnectingChannel {
           this.listener.message(message);
         }
       },
-      closed: (code) => {
-        if (isCurrent()) {
+      closed: (code, refusal) => {
+        if (isCurrent() && refusal !== undefined) {
+          this.stop();
+          this.listener.refused?.(refusal);
+        } else if (isCurrent()) {
           this.listener.closed?.(code);
           this.reconnect();
         }

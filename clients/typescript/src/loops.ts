@@ -149,6 +149,7 @@ export async function* followSignals(
     connection.send({ type: 'subscribe', channel: 'signals', symbols, engine, after: received });
   const connection: ReconnectingChannel = new ReconnectingChannel(open, clock, {
     opened: subscribe,
+    refused: (problem) => inbox.fail(problem),
     message: ({ type, problem, body, cursor, signals }) => {
       connection.resetBackoff();
       if (type === 'signals') {
@@ -215,6 +216,7 @@ export async function* followPatterns(
       }
       wasOpen = true;
     },
+    refused: (problem) => keys.fail(problem),
     message: ({ type, problem, symbol, [channel]: items }) => {
       connection.resetBackoff();
       if (type === 'problem') {

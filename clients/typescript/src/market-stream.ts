@@ -12,7 +12,7 @@ export interface Wanted {
 }
 
 export interface MarketStreamListener {
-  /** A new, unauthenticated connection is open. Subscriptions are sent after this callback. */
+  /** A new connection is open, with the public book depth. Subscriptions are sent after this callback. */
   connected?(): void;
   book?(message: BookMessage): void;
   trades?(trades: readonly Trade[], symbol: string): void;
@@ -22,7 +22,7 @@ export interface MarketStreamListener {
   subscribed?(symbol: string): void;
   /** The server dropped trades because this client was too slow. */
   missed?(symbol: string): void;
-  /** The server rejected a subscription. Subscriptions to unknown instruments are retried. */
+  /** The server rejected a subscription or the credentials. Subscriptions to unknown instruments are retried. */
   refused?(problem: Problem, symbol: string): void;
   /** Called with true when a ping response is overdue, and with false once it arrives. */
   stale?(isStale: boolean): void;
@@ -62,6 +62,7 @@ export class MarketStream {
     this.channel = new ReconnectingChannel(open, clock, {
       opened: () => this.opened(),
       message: (message) => this.received(message),
+      refused: (problem) => this.wanted.forEach(({ symbol }) => listener.refused?.(problem, symbol)),
       released: () => this.released(),
       idle: () => this.isOpen && this.ping(),
     });

@@ -1,8 +1,9 @@
-/* The Node.js entry point. Node.js has no built-in WebSocket before version 22. */
+/* The Node.js entry point. Unlike a browser, it can sign a WebSocket handshake with an API key. */
 
 import { WebSocket } from 'ws';
 import { runtime } from './channel.ts';
 
-runtime.WebSocket ??= WebSocket as unknown as typeof globalThis.WebSocket;
+runtime.signsHandshakes = true;
+runtime.connect = (url, headers) => new WebSocket(url, { headers }) as unknown as globalThis.WebSocket;
 
 export * from './bourse.ts';

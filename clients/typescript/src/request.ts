@@ -5,6 +5,9 @@ const TIMEOUT = 15_000;
 const QUERY_TIMEOUT = 35_000;
 const QUERY = /\/v1\/(reports|history)\//;
 
+/** The error code for a server certificate that cannot be verified. */
+export const UNTRUSTED = 'untrusted-certificate';
+
 /** The header that asks the gateway to keep the session in a cookie. */
 export const PAGE_HEADER = 'bourse-page';
 
@@ -80,6 +83,10 @@ export async function request(
   } catch (error) {
     if (signal?.aborted === true) {
       throw error;
+    }
+    const { code = '', message } = (error as { cause?: Partial<Record<string, string>> }).cause ?? {};
+    if (/CERT|UNABLE_TO_VERIFY/.test(code)) {
+      throw new Problem(0, UNTRUSTED, `${message}. To trust a private CA, set NODE_EXTRA_CA_CERTS.`, { cause: error });
     }
     throw new Problem(0, 'connection-lost', 'The server is not responding.', { cause: error });
   }

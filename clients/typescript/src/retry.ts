@@ -1,5 +1,5 @@
 import { pauseBefore } from './clock.ts';
-import { Problem } from './request.ts';
+import { Problem, UNTRUSTED } from './request.ts';
 
 const PAUSES = { minimum: 100, maximum: 5_000 };
 /** Statuses that say whether a command was executed, even after an attempt without an answer. */
@@ -32,7 +32,7 @@ export class Retry {
    */
   pauseAfter(problem: Problem, isSent: boolean, began: number, now: number): number {
     const { status, retryAfter } = problem;
-    const isTransient = status === 0 || status === 429 || status >= 500;
+    const isTransient = (status === 0 && problem.code !== UNTRUSTED) || status === 429 || status >= 500;
     const nothingDone = !isSent || status === 429 || status === 503;
     const canRepeat = isTransient && (nothingDone || this.isRepeatable);
     this.isUncertain ||= this.isCommand && canRepeat && !nothingDone;

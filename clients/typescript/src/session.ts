@@ -73,6 +73,11 @@ export class Session {
     this.begin((await this.send('POST', '/v1/session', { user, password }, undefined, code)) as Tokens);
   }
 
+  /** Sets an invited user's password and logs in. */
+  async acceptInvitation(user: string, token: string, password: string): Promise<void> {
+    this.begin((await this.send('POST', '/v1/invitations/accept', { user, token, password })) as Tokens);
+  }
+
   /** Completes 2FA enrolment and returns the recovery codes. The server issues a new session. */
   async confirmSecondFactor(confirmation: Schema<'EnrolmentConfirmation'>): Promise<readonly string[]> {
     const { epoch } = this;

@@ -60,7 +60,9 @@ class Problem(Exception):
 class Bourse:
     """A thread-safe Bourse client.
 
-    Authenticate with `user` and `password`, or with an API `key` and `secret`. Public market data needs no credentials.
+    Authenticate with `user` and `password`, or with an API `key` and `secret`. Market data and signals need no
+    credentials, unless the service is private.
+
     Requests that are safe to retry are retried for up to `timeout` seconds, and failed requests raise Problem.
     `ask_code` is called whenever a login or request needs a two-factor authentication (2FA) code.
     """
@@ -116,7 +118,7 @@ class Bourse:
         wait = _Backoff()
         while True:
             try:
-                with _Stream(self._url, "/v1/marketdata/stream") as stream:
+                with self._stream("/v1/marketdata/stream") as stream:
                     stream.send({"type": "subscribe", "channel": "trades", "symbol": symbol})
                     for message in stream:
                         kind = message["type"]
@@ -188,7 +190,7 @@ class Bourse:
 
     def _signals_until_disconnected(self, subscription: Json) -> Iterator[tuple[Json | None, str]]:
         """Yields each signal with its cursor, and None with a cursor that comes without a signal."""
-        with suppress(OSError, http.client.HTTPException), _Stream(self._url, "/v1/analysis/stream") as stream:
+        with suppress(OSError, http.client.HTTPException), self._stream("/v1/analysis/stream") as stream:
             stream.send(subscription)
             for message in stream:
                 if message["type"] == "problem":
@@ -215,7 +217,7 @@ class Bourse:
         interrupted = False
         while True:
             try:
-                with _Stream(self._url, path) as stream:
+                with self._stream(path) as stream:
                     for pattern in patterns or ["*"]:
                         stream.send({"type": "subscribe", "channel": channel, "symbol": pattern})
                     for message in stream:
@@ -453,12 +455,27 @@ class Bourse:
             headers.update(self._authorisation(method, target, data))
         connection = getattr(self._connections, "open", None) or self._connect()
         self._connections.open = None  # reused only if this request succeeds
-        connection.request(method, target, data or None, headers)
+        try:
+            connection.request(method, target, data or None, headers)
+        except ssl.SSLCertVerificationError as error:
+            raise _untrusted(error) from error
         response = connection.getresponse()
         answer = response.read()
         if not response.will_close:
             self._connections.open = connection
         return response.status, response.headers, answer
+
+    def _stream(self, path: str, renew: bool = True) -> _Stream:
+        """Opens an authenticated WebSocket. Raises OSError if a retry may help, and Problem otherwise."""
+        try:
+            return _Stream(self._url, path, self._authorisation("GET", path, b""))
+        except Problem as problem:
+            if problem.status == 429 or problem.status >= 500:
+                raise ConnectionError(problem) from problem
+            if not (problem.status == 401 and self._tokens and renew):
+                raise
+        self._refresh_at = 0.0
+        return self._stream(path, renew=False)
 
     def _connect(self) -> http.client.HTTPConnection:
         kind = http.client.HTTPSConnection if self._url.scheme == "https" else http.client.HTTPConnection
@@ -564,7 +581,10 @@ class _Stream:
         port = url.port or (443 if url.scheme == "https" else 80)
         raw = socket.create_connection((url.hostname, port), timeout=_HEARTBEAT_SECONDS)
         if url.scheme == "https":
-            raw = ssl.create_default_context().wrap_socket(raw, server_hostname=url.hostname)
+            try:
+                raw = ssl.create_default_context().wrap_socket(raw, server_hostname=url.hostname)
+            except ssl.SSLCertVerificationError as error:
+                raise _untrusted(error) from error
         self._socket, self._pinged = raw, False
         key = base64.b64encode(os.urandom(16)).decode()
         extra = "".join(f"{name}: {value}\r\n" for name, value in (headers or {}).items())
@@ -575,9 +595,12 @@ class _Stream:
             head += self._bytes(1)
         status = int(head.split(b" ", 2)[1])
         if status != 101:
-            self.close()
+            with self:
+                length = re.search(rb"(?im)^content-length: *(\d+)", head)
+                details = _object(self._bytes(int(length[1]) if length else 0))
             if status < 500 and status != 429:
-                raise Problem(status, "no-websocket", f"{path} returned HTTP {status}")
+                raise Problem(status, details.get("code", "no-websocket"),
+                              f"{path} returned HTTP {status}. {details.get('detail', '')}".strip())
             raise ConnectionError(f"{path} returned HTTP {status}")
 
     def __enter__(self) -> _Stream:
@@ -691,6 +714,10 @@ def _order(symbol: str, side: Side, quantity: Number | None = None, price: Numbe
         "symbol": symbol, "side": side, "quantity": quantity, "price": price,
         "orderType": "market" if price is None else "limit", "clientOrderId": secrets.token_hex(16), **fields}
     return _given(**order)
+
+
+def _untrusted(error: ssl.SSLCertVerificationError) -> Problem:
+    return Problem(0, "untrusted-certificate", f"{error.verify_message}. To trust a private CA, set SSL_CERT_FILE")
 
 
 def _problem(status: int, content: Json) -> Problem:

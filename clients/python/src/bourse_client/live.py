@@ -403,7 +403,7 @@ class _LiveMarket:
         wait, interrupted = _Backoff(), False
         while True:
             try:
-                with _Stream(self._bourse._url, "/v1/marketdata/stream") as stream:
+                with self._bourse._stream("/v1/marketdata/stream") as stream:
                     if channel.get("depth", 0) > 5 and not self._bourse._key:
                         stream.send({"type": "login", "token": self._bourse._token()})
                     for pattern in patterns:

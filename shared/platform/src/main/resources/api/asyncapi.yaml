@@ -8,6 +8,8 @@ info:
     Each message is one JSON object in a text frame, identified by its type field. Prices and quantities are decimal strings, and times
     are microseconds since 1970 UTC, as in the REST API (/openapi.json). Only the page channel differs. The server rejects fields that it
     does not know. A client must ignore unknown fields and messages, because later versions may add them. Actions are from the server's view.
+    On a private service, the handshake of every channel except account needs a bearer token, an API key signature, or the query
+    parameter access_token. If that session or key is revoked, the server drops the connection without a close frame.
   license:
     name: Apache-2.0
 defaultContentType: application/json
@@ -218,7 +220,7 @@ channels:
     address: /v1/analysis/stream
     x-group: web
     title: States, signals and news
-    description: No login is required. A slow client gets the latest state of each instrument, and a count of missed news items. Signals resume from a cursor.
+    description: A slow client gets the latest state of each instrument, and a count of missed news items. Signals resume from a cursor.
     messages:
       subscription:
         summary: Subscribes to or unsubscribes from states, signals or news. Requires either symbol or symbols
