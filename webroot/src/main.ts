@@ -1,7 +1,10 @@
 import './kit/kit.css';
 import './shell/shell.css';
 import './workspace/workspace.css';
+// First, so that no module mistakes an invitation in the URL for a symbol.
+import './invitation.ts';
 import { mountAccountBar } from './account/account-bar.ts';
+import { admit } from './account/admission.ts';
 import { keepAsksFirst } from './account/asks-first.ts';
 import { preference } from './account/preferences.ts';
 import { registrationWanted, secondFactorWanted } from './account/sign-in-dialog.ts';
@@ -48,7 +51,8 @@ publish(() => ({
   panels: offeredPanels().map(({ id, title, group }) => ({ id, title, group })),
 }));
 mountStatus(byId('status'));
-void loadServices().then(start);
+secondFactorWanted.on(async () => (await import('./keys/second-factor.ts')).openSecondFactor());
+void loadServices(admit).then(start);
 
 async function start(): Promise<void> {
   const { sandbox } = configuration.value;
@@ -60,7 +64,6 @@ async function start(): Promise<void> {
   followAddress();
   watchAlerts();
   mountSummary(byId('summary'));
-  secondFactorWanted.on(async () => (await import('./keys/second-factor.ts')).openSecondFactor());
   mountAccountBar(byId('account'));
   keepAsksFirst();
   registrationWanted.on(async () => (await import('./registration/registration.ts')).openRegistration());

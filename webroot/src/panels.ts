@@ -3,17 +3,7 @@ import type { PanelType } from './workspace/panel.ts';
 
 const NEEDS_SERVERS = true;
 /** The console panels that a signal service has too. */
-const WITHOUT_TRADING = [
-  'overview',
-  'users',
-  'proposals',
-  'audit',
-  'history',
-  'cluster',
-  'latency',
-  'queues',
-  'configuration',
-];
+const WITHOUT_TRADING = ['overview', 'users', 'audit', 'history', 'cluster', 'latency', 'queues', 'configuration'];
 
 /** All panels, in the order of the menu. The code of a panel is loaded when it first becomes visible. */
 export const PANELS: readonly PanelType[] = [

@@ -1,17 +1,26 @@
 import { Bourse, pathOf, type Schema } from '../../clients/typescript/src/bourse.ts';
 import type { SignalPart } from './frame/wire.ts';
 import { decimalsOf, parseDecimal } from './format/number.ts';
+import { Value } from './kit/value.ts';
 
 /* Requests of the REST API. Prices and sizes are decimal texts. Unknown values are absent. */
 
 export type InstrumentState = Schema<'State'>;
 export type NewsItem = Schema<'NewsItem'>;
 
-/** Calls without a user. Panels that need an answer ask again by themselves. */
-export const server = new Bourse(undefined, { timeout: 0 });
+/** The session that reads market data and signals, and the paths that need it. Undefined for anonymous reads. */
+export const reader = new Value<{ readonly session: Bourse['session']; readonly paths: RegExp } | undefined>(undefined);
+
+/** Reads market data and signals. Panels that need an answer ask again by themselves. */
+export const server = new Bourse(undefined, {
+  timeout: 0,
+  sessionFor: ({ pathname }) => (reader.value?.paths.test(pathname) ? reader.value.session : undefined),
+});
 
 /** The services at the address of the page, besides the analysis. */
 export interface Configuration {
+  /** A private server requires a login, and a public one shows formulas only to operators. Absent for local use. */
+  readonly access?: 'private' | 'public';
   /** Whether users can sign in, for server-side alerts and the console. */
   readonly signIn: boolean;
   /** Whether the page can trade. */

@@ -6,6 +6,7 @@ import { onNextFrame } from '../kit/schedule.ts';
 import { toast } from '../kit/toast.ts';
 import { configuration } from '../shell/services.ts';
 import { marginAlarm } from './margin.ts';
+import { SESSION_ENDED, UNCONFIRMED_LOGOUT } from './problem-text.ts';
 import { profit } from './profit.ts';
 import { secondFactorWanted, signInButtons } from './sign-in-dialog.ts';
 import { trading } from './trading.ts';
@@ -33,7 +34,7 @@ export function mountAccountBar(slot: HTMLElement): void {
     announced = now?.title;
   });
   session.watch(draw);
-  session.watch(() => session.hasEnded && toast('Your session has ended. Log in again.', 'warning'));
+  session.watch(() => session.hasEnded && toast(SESSION_ENDED, 'warning'));
   session.watch(() => session.state === 'enrolling' && secondFactorWanted.emit());
 }
 
@@ -107,10 +108,8 @@ function showMenu(event: Event): void {
   });
 }
 
-async function signOut(): Promise<void> {
+export async function signOut(): Promise<void> {
   if (!session.isUnnamedDemo || (await (await import('./demo-dialogs.ts')).confirmSignOut())) {
-    await session
-      .signOut()
-      .catch(() => toast('The server did not confirm the logout. Close your browser to be safe.', 'warning'));
+    await session.signOut().catch(() => toast(UNCONFIRMED_LOGOUT, 'warning'));
   }
 }

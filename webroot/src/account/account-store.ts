@@ -21,6 +21,7 @@ import { isZero } from '../format/decimal.ts';
 import type { Stored } from '../kit/storage.ts';
 import { Emitter, type Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
+import { offered } from '../offered.ts';
 import { Algorithms, parentOf } from './algorithms.ts';
 import { Blotter, MAX_EXECUTIONS, MAX_ORDERS } from './blotter.ts';
 import { forAccount, type TradedInstrument } from './fees.ts';
@@ -83,7 +84,8 @@ export class AccountStore extends Store {
       live: (isLive) => this.enter(isLive ? 'live' : this.state === 'live' ? 'lost' : this.state),
       failed: (error) => this.failed(error),
     });
-    session.watch(() => this.reload());
+    session.subscribe(() => this.reload());
+    offered.watch(() => this.reload());
   }
 
   get canTrade(): boolean {
@@ -177,8 +179,9 @@ export class AccountStore extends Store {
     this.streamed.clear();
     this.details = this.portfolio = undefined;
     this.isStale = false;
-    this.enter(this.session.role === 'trader' || this.session.state === 'restoring' ? 'loading' : 'out');
-    if (this.session.state === 'in') {
+    const { trading } = offered.value;
+    this.enter(trading && (this.session.role === 'trader' || this.session.state === 'restoring') ? 'loading' : 'out');
+    if (trading && this.session.state === 'in') {
       this.stream.start();
     }
   }

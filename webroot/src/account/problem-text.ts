@@ -1,5 +1,8 @@
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
 
+export const SESSION_ENDED = 'Your session has ended. Log in again.';
+export const UNCONFIRMED_LOGOUT = 'The server did not confirm the logout. Close your browser to be safe.';
+
 /** Replacement texts for errors whose original messages refer to the API. */
 const OWN_WORDS: Readonly<Record<string, string | undefined>> = {
   'code-required': 'A 2FA code is required.',

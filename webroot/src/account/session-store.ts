@@ -12,6 +12,8 @@ export class SessionStore extends Store {
   state: SessionState = 'out';
   /** Whether the server has ended the last session. */
   hasEnded = false;
+  /** The latest logout request. */
+  signingOut = Promise.resolve();
 
   /** @param shared name of the signed-in user, which all windows share. It is empty if there is none */
   constructor(
@@ -41,6 +43,11 @@ export class SessionStore extends Store {
 
   async signIn(user: string, password: string): Promise<void> {
     await this.session.signIn(user, password);
+    this.enter('in');
+  }
+
+  async acceptInvitation(user: string, token: string, password: string): Promise<void> {
+    await this.session.acceptInvitation(user, token, password);
     this.enter('in');
   }
 
@@ -74,9 +81,9 @@ export class SessionStore extends Store {
 
   /** Signs out at once. Fails if the server could not end the session. */
   async signOut(): Promise<void> {
-    const ended = this.session.signOut();
+    this.signingOut = this.session.signOut();
     this.enter('out');
-    await ended;
+    await this.signingOut;
   }
 
   /** Drops all calls in flight and resets the panels, as for a new user. */

@@ -15,19 +15,35 @@ export const registrationWanted = new Emitter<void>();
 /** A user wants or needs to set up the second factor. `main.ts` opens it, for the same reason. */
 export const secondFactorWanted = new Emitter<void>();
 
-/** Asks for user and password. The page does not store the password. */
 export function openSignIn(): void {
+  const form = signInForm();
+  const canRegister = configuration.value.access !== 'private';
+  void openDialog(
+    'Log in',
+    (close, update) =>
+      html`<div class="stack">
+        ${form(close, update)}
+        ${canRegister ? html`<p class="quiet">New here? ${registrationButton('Open an account', close)}</p>` : nothing}
+      </div>`,
+  );
+}
+
+/** Asks for user and password, or for an invited user's new password. The page does not store the password. */
+export function signInForm(invitation?: URLSearchParams): (done: () => void, update: () => void) => TemplateResult {
+  const token = invitation?.get('invitation');
+  const hint = token ? 'At least 12 characters. Common passwords are not allowed.' : undefined;
   let error: string | undefined;
   let isSending = false;
-  void openDialog('Log in', (close, update) => {
+  return (done, update) => {
     const submit = async (event: SubmitEvent): Promise<void> => {
       event.preventDefault();
       const { user, password } = event.target as HTMLFormElement;
+      const name = user.value.trim();
       [error, isSending] = [undefined, true];
       update();
       try {
-        await session.signIn(user.value.trim(), password.value);
-        close();
+        await (token ? session.acceptInvitation(name, token, password.value) : session.signIn(name, password.value));
+        done();
       } catch (failure) {
         [error, isSending] = [messageOf(failure), false];
         update();
@@ -35,14 +51,13 @@ export function openSignIn(): void {
       }
     };
     return html`<form class="stack" @submit=${submit}>
-      ${field('Username', html`<input name="user" data-testid="user" autocomplete="username" autocapitalize="none" required autofocus />`)}
-      ${field('Password', html`<input name="password" data-testid="password" type="password" autocomplete="current-password" required />`, { error })}
+      ${field('Username', html`<input name="user" data-testid="user" value=${invitation?.get('user') ?? ''} ?readonly=${invitation?.has('user')} autocomplete="username" autocapitalize="none" required autofocus />`)}
+      ${field('Password', html`<input name="password" data-testid="password" type="password" autocomplete=${token ? 'new-password' : 'current-password'} required />`, { error, hint })}
       <div class="actions">
-        <button class="button primary" ?disabled=${isSending}>Log in</button>
+        <button class="button primary" ?disabled=${isSending}>${token ? 'Accept invitation' : 'Log in'}</button>
       </div>
-      <p class="quiet">New here? ${registrationButton('Open an account', close)}</p>
     </form>`;
-  });
+  };
 }
 
 /** Opens the registration at the user's next step. */

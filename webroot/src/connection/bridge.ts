@@ -18,33 +18,32 @@ interface Envelope {
   readonly message?: string;
 }
 
-/** Connects to the server of the page. */
-export function openFeed(): Feed {
-  const open = bridgeAt(new URL('eventbus', document.baseURI).href);
-  const feed = new Feed((listener) => new Link(open, systemClock, Math.random, newClientId, listener));
-  feed.link.start();
-  return feed;
+type AccessToken = () => Promise<string | undefined>;
+
+/** Creates the feed from the page's server. It connects when its link is started. */
+export function createFeed(token: AccessToken): Feed {
+  const open = bridgeAt(new URL('eventbus', document.baseURI).href, token);
+  return new Feed((listener) => new Link(open, systemClock, Math.random, newClientId, listener));
 }
 
 /**
  * Opens connections to the event bus bridge. A plain WebSocket costs the server least. Until one has opened, every
  * second attempt uses SockJS, which passes proxies that block WebSockets.
  */
-function bridgeAt(url: string): OpenSocket {
+function bridgeAt(url: string, token: AccessToken): OpenSocket {
   let attempts = 0;
   let hasWebSockets = false;
-  return (events) => {
+  const connect = async (accessToken: string | undefined): Promise<WebSocket> => {
+    const query = accessToken === undefined ? '' : `?access_token=${accessToken}`;
     if (hasWebSockets || ('WebSocket' in globalThis && attempts++ % 2 === 0)) {
-      const socket = new WebSocket(`${url.replace(/^http/, 'ws')}/websocket`);
+      const socket = new WebSocket(`${url.replace(/^http/, 'ws')}/websocket${query}`);
       socket.addEventListener('open', () => (hasWebSockets = true));
-      return bridgeOver(Promise.resolve(socket), events);
+      return socket;
     }
-    const loading = import('sockjs-client');
-    return bridgeOver(
-      loading.then(({ default: SockJS }) => new SockJS(url, null, { transports: TRANSPORTS })),
-      events,
-    );
+    const { default: SockJS } = await import('sockjs-client');
+    return new SockJS(url + query, null, { transports: TRANSPORTS });
   };
+  return (events) => bridgeOver(token().then(connect), events);
 }
 
 function bridgeOver(connecting: Promise<WebSocket>, events: SocketEvents): Socket {

@@ -101,6 +101,14 @@ export class Link {
     }
   }
 
+  /** Replaces the current connection, if any, so that new credentials apply. */
+  reconnect(): void {
+    if (this.socket !== undefined) {
+      this.socket.close();
+      this.attempt();
+    }
+  }
+
   private attempt(): void {
     this.retryAt = undefined;
     this.sequence = 0;

@@ -19,8 +19,8 @@ export interface Input {
   readonly value?: string | undefined;
   readonly hint?: string | undefined;
   readonly optional?: boolean;
-  /** A number is shown and typed in the user's language. Its value is a decimal text of the API. */
-  readonly type?: 'password' | 'date' | 'file' | 'number';
+  /** A number is shown and typed in the user's language. Its value is a decimal text. A checked box has the value `on`. */
+  readonly type?: 'password' | 'date' | 'file' | 'number' | 'checkbox';
   /** What an empty field means. */
   readonly placeholder?: string;
   readonly readonly?: boolean;
@@ -147,7 +147,7 @@ export function attempt(work: Promise<unknown>): void {
 
 function valuesOf(inputs: readonly Input[], data: FormData): Values {
   const textOf = ({ name, type }: Input): string => {
-    const typed = String(data.get(name));
+    const typed = String(data.get(name) ?? '');
     return type === 'password' ? typed : type === 'number' ? numberOf(name, typed.trim()) : typed.trim();
   };
   return Object.fromEntries(inputs.map((input) => [input.name, textOf(input)]));
@@ -165,6 +165,9 @@ function numberOf(name: string, typed: string): string {
 
 function inputField(input: Input, error: string | undefined): TemplateResult {
   const { name, label, value = '', hint, optional, type = 'text', options, placeholder, readonly, heading } = input;
+  if (type === 'checkbox') {
+    return html`<label><input type="checkbox" name=${name} />${label}</label>`;
+  }
   const { autocomplete = type === 'password' ? 'new-password' : 'off' } = input;
   const choices = options?.map((option) => {
     const [word, text] = typeof option === 'string' ? [option, wordText(option)] : option;

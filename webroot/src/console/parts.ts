@@ -16,7 +16,7 @@ const GOOD = /^(continuous|verified|paid|enabled|done|applied|active|live|booked
 const BAD =
   /^(halted|rejected|suspended|refused|disabled|engaged|frozen|liquidation|deficit|failed|kill-switch|unavailable)$/;
 const WAITING =
-  /^(pending|requested|approved|sent|scheduled|pre-open|slow|stale|catching-up|paused|margin-call)$|auction/;
+  /^(pending|invited|self-registered|requested|approved|sent|scheduled|pre-open|slow|stale|catching-up|paused|margin-call)$|auction/;
 
 /** A state of the API, in its colour. */
 export function badge(word: string): TemplateResult {

@@ -5,6 +5,7 @@ import { formButton, showSecrets, type Form, type Input } from '../console/form.
 import { RemoteTable } from '../console/loading.ts';
 import { filled, periodOf, timeText } from '../console/values.ts';
 import type { Column } from '../kit/table.ts';
+import { offered } from '../offered.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { KEEP_KEYS, limitsOf, limitsText, revokeButton, type Key } from './key.ts';
 
@@ -84,11 +85,13 @@ export function mount(panel: Panel): void {
 }
 
 function newKey(): Form {
+  const { role = 'auditor' } = trading.session;
+  const options = SCOPES[role].filter((scopes) => offered.value.trading || !scopes.includes('withdraw'));
   return {
     title: 'New API key',
     inputs: [
       { name: 'label', label: 'Label', hint: 'For example, the name of your bot' },
-      { name: 'scopes', label: 'Scopes', options: SCOPES[trading.session.role ?? 'auditor'] },
+      { name: 'scopes', label: 'Scopes', options },
       {
         name: 'addresses',
         label: 'Allowed IPs',
@@ -96,7 +99,7 @@ function newKey(): Form {
         hint: 'Comma-separated, such as 192.0.2.0/24. Leave blank to allow any.',
       },
       { name: 'expireTime', label: 'Valid until', type: 'date', optional: true, hint: 'Leave blank for no expiry.' },
-      ...(trading.session.role === 'trader' ? LIMITS : []),
+      ...(role === 'trader' && offered.value.trading ? LIMITS : []),
     ],
     action: 'Create key',
     submit: ({ label, scopes, addresses, expireTime, ...limits }) =>

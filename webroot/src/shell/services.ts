@@ -1,13 +1,13 @@
 import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { applied, followActions } from '../actions/applied.ts';
 import { presentSymbol } from '../actions/terms.ts';
-import { openFeed } from '../connection/bridge.ts';
+import { createFeed } from '../connection/bridge.ts';
 import type { Phase } from '../connection/health.ts';
 import type { Summary } from '../frame/wire.ts';
 import { closeOn, poll } from '../kit/schedule.ts';
 import { during, Value, type Readable } from '../kit/value.ts';
 import { offered } from '../offered.ts';
-import { fetchConfiguration, server, type Configuration } from '../rest.ts';
+import { fetchConfiguration, reader, server, type Configuration } from '../rest.ts';
 import type { Panel, PanelStatus } from '../workspace/panel.ts';
 
 export type Company = Schema<'Companies'>['companies'][number];
@@ -25,7 +25,7 @@ const summarised = new Value<Summary | undefined>(undefined);
 const named = new Value(NOT_LOADED);
 
 /** The page's one connection to the analysis. */
-export const feed = openFeed();
+export const feed = createFeed(async () => reader.value?.session.token());
 /** What the server offers. It is known before the first panel is mounted. */
 export const configuration: Readable<Configuration> = offered;
 /** Names, sectors and currencies by symbol. An instrument may have none. */
@@ -44,12 +44,21 @@ export function currencies(): readonly string[] {
   return counts.size < 2 ? [] : [...counts].sort((a, b) => b[1] - a[1]).map(([code]) => code || NO_CURRENCY);
 }
 
-/** Resolves when the configuration is known and the market is set up. */
-export async function loadServices(): Promise<void> {
+/** Resolves when the configuration is known, the market is set up, and `admit` has let the user in. */
+export async function loadServices(admit: () => Promise<void>): Promise<void> {
   followSummary();
   offered.set(await retried(fetchConfiguration));
+  reader.watch(() => feed.link.reconnect());
+  const isPrivate = offered.value.access === 'private';
+  if (!isPrivate) {
+    feed.link.start();
+  }
   if (offered.value.starting !== undefined) {
     offered.set(await (await import('./starting.ts')).showStart(offered.value, feed));
+  }
+  await admit();
+  if (isPrivate) {
+    feed.link.start();
   }
   if (offered.value.trading) {
     followActions();

@@ -29,7 +29,8 @@ export function showStart(first: Configuration, feed: Feed): Promise<Configurati
     const ask = async (): Promise<void> => {
       const next = await fetchConfiguration();
       show(next);
-      if (next.starting === undefined && (feed.link.health.phase === 'live' || ++waited > PRICE_INTERVALS)) {
+      const isReady = next.access === 'private' || feed.link.health.phase === 'live';
+      if (next.starting === undefined && (isReady || ++waited > PRICE_INTERVALS)) {
         done.abort();
         root.remove();
         resolve(next);

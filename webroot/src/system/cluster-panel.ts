@@ -14,6 +14,7 @@ import { timeText } from '../console/values.ts';
 import { facts } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { make } from '../kit/dom.ts';
+import { offered } from '../offered.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { askToKill, failoverLine, killBadge, killReport } from './kill.ts';
 import { keepLive, system } from './live.ts';
@@ -56,7 +57,9 @@ function summary({ processes, exchange, servers, engines, safe }: SystemMap): un
     html`<span class="badge ${isGood ? 'up' : 'down'}">${text}</span>`;
   return [
     badge(ready === processes.length, `${ready} of ${processes.length} ready`),
-    badge(leader !== undefined, leader === undefined ? 'Leader not responding' : `Leader: ${leader.process}`),
+    offered.value.trading
+      ? badge(leader !== undefined, leader === undefined ? 'Leader not responding' : `Leader: ${leader.process}`)
+      : '',
     servers.map(({ name, up }) => badge(up, `${name} ${up ? 'up' : 'down'}`)),
     [...new Set(faulty.map(({ engine, state }) => `Engine ${engine} ${state}`))].map((text) => badge(false, text)),
     processes.length > 1 ? badge(safe, safe ? 'Fully replicated' : 'Under-replicated') : nothing,

@@ -7,6 +7,7 @@ import { Surface } from '../kit/canvas.ts';
 import { segments } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import { DataTable, type Column } from '../kit/table.ts';
+import { offered } from '../offered.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { breachList } from './breaches.ts';
 import { formatCount, formatNanos, placeOf } from './figures.ts';
@@ -36,11 +37,12 @@ const COLUMNS: readonly Column<HopLatency>[] = [
 ];
 
 export function mount(panel: Panel): void {
-  const choice = panel.setting('view', { list: 'order', seconds: 10 });
+  const lists = LISTS.filter(({ value }) => offered.value.trading || value !== 'order');
+  const choice = panel.setting('view', { list: lists[0].value, seconds: 10 });
   const tools = (): unknown => {
     const { list, seconds } = choice.value;
     return [
-      segments({ label: 'List', options: LISTS, value: list, change: (next) => choice.set({ list: next, seconds }) }),
+      segments({ label: 'List', options: lists, value: list, change: (next) => choice.set({ list: next, seconds }) }),
       html`<span class="gap"></span>`,
       list === 'breaches'
         ? nothing

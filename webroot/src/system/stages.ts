@@ -2,7 +2,7 @@ import type { SystemMap, SystemProcess } from '../../../clients/typescript/src/b
 import { formatCount } from './figures.ts';
 
 /** The groups in the order of the flow from an order to the page. Other groups follow them. */
-const FLOW = ['gateway', 'exchange', 'data', 'state', 'classification', 'web'];
+const FLOW = ['gateway', 'exchange', 'data', 'state', 'classification', 'web', 'admin'];
 
 /** A process in one of its groups. */
 export interface Member {

@@ -14,6 +14,7 @@ const FOR_MACHINES: Readonly<Record<string, string>> = {
   contract: 'Generators of clients read it. People read it at /docs',
   time: 'A program sets the clock of its signatures by it',
   endedSessions: 'The other groups poll it, to refuse the tokens of ended sessions',
+  caller: 'The other groups verify signed requests with it',
   recordRead: 'Reporting and the history report their reads by it',
   orderBookL1: STREAMED,
   candles: STREAMED,

@@ -24,6 +24,7 @@ describe('the overview', () => {
   it('names the worst fault of the system', () => {
     const down = { processes: [], servers: [{ name: 'Redis', up: false, reason: '' }], safe: true };
     assert.equal(healthOf({ ...down, exchange: [] }).text, 'The exchange leader is not responding');
+    assert.match(healthOf({ ...down, exchange: [] }, false).text, /is down/);
     assert.deepEqual(healthOf({ ...down, exchange: [{ process: 'a', leader: true, sequence: 1 }] }), {
       text: 'Redis is down',
       isGood: false,

@@ -27,15 +27,13 @@ export function standingOf({ phase, delisted }: Pick<Instrument, 'phase' | 'deli
 }
 
 /** One line about the processes. It names the worst fault. */
-export function healthOf({
-  processes,
-  exchange,
-  servers,
-  safe,
-}: Pick<Schema<'SystemMap'>, 'processes' | 'exchange' | 'servers' | 'safe'>): { text: string; isGood: boolean } {
+export function healthOf(
+  { processes, exchange, servers, safe }: Pick<Schema<'SystemMap'>, 'processes' | 'exchange' | 'servers' | 'safe'>,
+  hasExchange = true,
+): { text: string; isGood: boolean } {
   const unready = processes.filter(({ state }) => state !== 'ready');
   const fault = [
-    !exchange.some(({ leader }) => leader) && 'The exchange leader is not responding',
+    hasExchange && !exchange.some(({ leader }) => leader) && 'The exchange leader is not responding',
     ...servers.map(({ name, up }) => !up && `${name} is down`),
     unready.length > 0 && `${unready.length} of ${processes.length} processes not ready`,
     processes.length > 1 && !safe && 'Some data is not replicated',

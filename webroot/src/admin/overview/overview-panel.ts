@@ -80,7 +80,10 @@ class Overview {
   private async readHealth(): Promise<void> {
     if (this.hasServers && !this.isSurveying) {
       this.isSurveying = true;
-      this.health = await trading.bourse.system.map().then(healthOf, () => NO_ANSWER);
+      this.health = await trading.bourse.system.map().then(
+        (map) => healthOf(map, configuration.value.trading),
+        () => NO_ANSWER,
+      );
       this.isSurveying = false;
       this.draw();
     }

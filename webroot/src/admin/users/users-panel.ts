@@ -8,6 +8,7 @@ import { filled, timeText, wordText } from '../../console/values.ts';
 import { KEEP_KEYS, revokeButton } from '../../keys/key.ts';
 import { facts } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
+import { offered } from '../../offered.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { accountDetails } from './account-details.ts';
 import { attachForm, showUnattached } from './unattached.ts';
@@ -43,6 +44,20 @@ const NEW_USER: Form = {
   submit: (values) => change('POST', '/v1/users', values),
 };
 
+const INVITE: Form = {
+  title: 'Invite a user',
+  text: 'You get a link that lets the user choose a password.',
+  inputs: [{ name: 'user', label: 'Name' }],
+  action: 'Invite',
+  submit: (values) => change('POST', '/v1/invitations', values),
+  next: ({ user, link, expireTime }: Schema<'Invitation'>) =>
+    showSecrets(
+      `Invitation for ${user}`,
+      { Link: new URL(`.${link}`, document.baseURI).href },
+      `Send this link to ${user}. It works once, until ${timeText(expireTime)}, and will not be shown again.`,
+    ),
+};
+
 /** All users with their roles, sessions, keys and accounts. */
 export function mount(panel: Panel): void {
   showTo(panel, STAFF, (view) => {
@@ -53,16 +68,18 @@ export function mount(panel: Panel): void {
     };
     const list = new DetailedList<User>(view, {
       label: 'Users',
-      columns: COLUMNS,
+      columns: COLUMNS.filter(({ title }) => offered.value.trading || title !== 'Account'),
       key: ({ user }) => user,
       csv: 'users',
       empty: 'No users match this name, role or account.',
       tools: () => [
         filterInput('Find user', find),
-        ifOperator(formButton(NEW_USER)),
-        html`<button type="button" class="button" @click=${() => attempt(showUnattached())}>
-          Accounts without a user
-        </button>`,
+        ifOperator([formButton(INVITE), formButton(NEW_USER)]),
+        offered.value.trading
+          ? html`<button type="button" class="button" @click=${() => attempt(showUnattached())}>
+              Accounts without a user
+            </button>`
+          : nothing,
       ],
       page: async (after) => {
         const { users, next } = await get('/v1/users', {
@@ -79,8 +96,10 @@ export function mount(panel: Panel): void {
   });
 }
 
-function statusOf({ enabled }: User): string {
-  return enabled ? 'enabled' : 'disabled';
+function statusOf({ enabled, invited, selfRegistered }: User): string {
+  // On a public exchange, registering is the normal way to join.
+  const needsReview = selfRegistered && (offered.value.access === 'private' || !offered.value.trading);
+  return !enabled ? 'disabled' : invited ? 'invited' : needsReview ? 'self-registered' : 'enabled';
 }
 
 async function details({ user: name }: User): Promise<unknown> {
@@ -98,17 +117,18 @@ async function details({ user: name }: User): Promise<unknown> {
     Role: wordText(user.role),
     Status: badge(statusOf(user)),
     '2FA': user.secondFactor ? 'Yes' : 'No',
+    'Export permission': user.export || user.role === 'operator' ? 'Yes' : 'No',
     Sessions: user.sessions,
   });
   return [
     section('Access', access, ...accessForms(user, path).map((form) => formButton(form))),
     section('Keys', keys.length > 0 ? keys : 'None'),
-    user.account === undefined ? nothing : await accountDetails(user.account),
+    user.account === undefined || !offered.value.trading ? nothing : await accountDetails(user.account),
   ];
 }
 
 function accessForms(
-  { user, role, enabled, account, attached, secondFactor }: User,
+  { user, role, enabled, account, attached, secondFactor, invited, export: canExport }: User,
   path: `/v1/users/${string}`,
 ): readonly Form[] {
   const toggle = enabled ? 'Disable' : 'Enable';
@@ -134,10 +154,26 @@ function accessForms(
     danger: true,
     submit: () => change('DELETE', `${path}/account`),
   };
+  const reinvite: Form = {
+    ...INVITE,
+    title: `Invite ${user} again`,
+    text: 'The previous link stops working.',
+    inputs: [],
+    action: 'Invite again',
+    submit: (_, data) => INVITE.submit({ user }, data),
+  };
+  const permission: Form = {
+    title: `Export permission for ${user}`,
+    text: 'This permission lets the user query and download all market history with SQL.',
+    action: canExport ? 'Revoke export' : 'Grant export',
+    submit: () => change('PUT', `${path}/permissions`, { export: !canExport }),
+  };
+  const { trading } = offered.value;
   return [
+    ...(invited && enabled ? [reinvite] : []),
     {
       title: `${toggle} ${user}`,
-      text: 'A disabled user cannot log in or use API keys. Open orders are not cancelled.',
+      text: `A disabled user cannot log in or use API keys.${trading ? ' Open orders are not cancelled.' : ''}`,
       inputs: [{ name: 'reason', label: 'Reason', optional: !enabled }],
       action: toggle,
       danger: enabled,
@@ -172,7 +208,8 @@ function accessForms(
     },
     ...(secondFactor ? [resetFactor] : []),
     ...(account === undefined ? [newRole] : []),
-    ...(attached ? [detach] : []),
-    ...(account === undefined && role === 'trader' ? [attachForm({ user })] : []),
+    ...(role === 'operator' ? [] : [permission]),
+    ...(trading && attached ? [detach] : []),
+    ...(trading && account === undefined && role === 'trader' ? [attachForm({ user })] : []),
   ];
 }

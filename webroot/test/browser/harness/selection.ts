@@ -22,11 +22,12 @@ export const FILES = all
 /** Whether the tests with the tag `@long` are left out. */
 export const IS_SHORT = values.without?.includes('@long') ?? false;
 
-/** Declares a test. Its name can end with the tags `@live`, `@smoke` and `@long`, which the README explains. */
+/** Declares a test. Its name can end with tags such as `@live`, which the README explains. */
 export function it(name: string, body: (test: TestContext) => Promise<void>): void {
   const has = (tag: string): boolean => name.split(' ').includes(tag);
   const isNamed = keys.length === 0 || keys.some((key) => keyOf(name).includes(key));
-  if (isNamed && (values.with ?? []).every(has) && !values.without?.some(has)) {
+  const hasServer = !has('@private') || values.with?.includes('@private');
+  if (isNamed && hasServer && (values.with ?? []).every(has) && !values.without?.some(has)) {
     void register(name, body);
   }
 }

@@ -30,12 +30,16 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A signal service with default settings and a host name: strangers get nothing, and invited users lose access when
@@ -252,6 +256,34 @@ class PrivateAccessIT {
             assertThat(user.send("GET", "analysis/signals", "").statusCode()).isEqualTo(endsSession ? 401 : 200);
         });
         assertThat(ofOperator).isNotDone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "PYTHONPATH=python/src:python/tests python3 -B -m unittest private_service",
+        "sh ../webroot/build/maven.sh compile-tests && node typescript/target/test/test/private-service.js"})
+    void aClientReadsSignalsUntilItIsRevoked(String script) throws Exception {
+        operator.post("engines", "{'id':'listed','scan':'last > 1'}");
+        await().pollInterval(Polling.SLOW).until(() -> {
+            trade("14:31", 105);
+            return !operator.rows("analysis/signals?symbol=IBM", "signals").isEmpty();
+        });
+
+        Command.Result result = Command.run(
+                environment(), "sh", "-c", "cd \"$0/clients\" && " + script, Command.ROOT.toAbsolutePath().toString());
+
+        assertThat(result.code()).as("%s", result).isZero();
+    }
+
+    @TestFactory
+    Stream<DynamicTest> thePageWorksInChromium() throws Exception {
+        BrowserSuite.compile();
+        return new BrowserSuite(PrivateAccessIT.class, List.of("--with=@private"), environment()).run();
+    }
+
+    private static Map<String, String> environment() {
+        String password = folder.resolve(".bourse/gateway/operator-password").toString();
+        return Map.of("BOURSE_SERVER", service.page(), "BOURSE_PASSWORD_FILE", password);
     }
 
     private static String invite(String name) {
