@@ -24,12 +24,12 @@ class PrivateService(unittest.TestCase):
 
     def test_a_password_outlasts_its_session(self):
         OPERATOR.call("DELETE", f"/v1/users/{self.name}/sessions")
-        self.assert_reads_until_disabled(self.user)
+        self.assert_reads_until_disabled(self.user, 403)
 
     def test_a_read_only_key_is_enough(self):
-        self.assert_reads_until_disabled(Bourse(URL, key=self.key["key"], secret=self.key["secret"]))
+        self.assert_reads_until_disabled(Bourse(URL, key=self.key["key"], secret=self.key["secret"]), 401)
 
-    def assert_reads_until_disabled(self, client):
+    def assert_reads_until_disabled(self, client, status):
         signals = client.signals("IBM", after="oldest")
         self.assertEqual(next(signals)["symbol"], "IBM")
         self.assertEqual(client.call("GET", "/v1/analysis/states/IBM")["symbol"], "IBM")
@@ -37,4 +37,4 @@ class PrivateService(unittest.TestCase):
         OPERATOR.call("PUT", f"/v1/users/{self.name}", {"enabled": False})
         with self.assertRaises(Problem) as raised:
             list(signals)
-        self.assertEqual(raised.exception.status, 401)
+        self.assertEqual(raised.exception.status, status)

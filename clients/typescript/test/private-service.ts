@@ -33,7 +33,7 @@ for (const kind of ['login', 'key']) {
           assert.equal(symbol, 'IBM');
         }
       },
-      { status: 401 },
+      { status: kind === 'key' ? 401 : 403 },
     );
   });
 }
