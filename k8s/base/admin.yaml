@@ -1,31 +1,29 @@
-# Accepts orders. The pods are equal: users, sessions and keys are in PostgreSQL, and any pod serves any client. Each
-# has a volume for snapshots of its model, which has the history of trades.
+# Users, sessions, API keys, alerts and the console. They are stored in PostgreSQL, so any pod serves any client. Each
+# pod remembers the database on its volume, to detect a lost one. An exchange runs its gateway instead.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: bourse-gateway
+  name: bourse-admin
   labels:
-    app.kubernetes.io/component: gateway
+    app.kubernetes.io/component: admin
 spec:
-  serviceName: bourse-gateway
-  replicas: 2
-  # The pods are independent, so both can start at once.
+  serviceName: bourse-admin
+  replicas: 1
   podManagementPolicy: Parallel
   minReadySeconds: 5
   updateStrategy:
     type: RollingUpdate
   selector:
     matchLabels:
-      app.kubernetes.io/name: bourse-trading
-      app.kubernetes.io/component: gateway
+      app.kubernetes.io/name: bourse
+      app.kubernetes.io/component: admin
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: bourse-trading
-        app.kubernetes.io/component: gateway
+        app.kubernetes.io/name: bourse
+        app.kubernetes.io/component: admin
     spec:
-      serviceAccountName: bourse-trading
-      automountServiceAccountToken: false
+      serviceAccountName: bourse
       enableServiceLinks: false
       terminationGracePeriodSeconds: 60
       securityContext:
@@ -43,24 +41,24 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
-              app.kubernetes.io/name: bourse-trading
-              app.kubernetes.io/component: gateway
+              app.kubernetes.io/name: bourse
+              app.kubernetes.io/component: admin
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
-              app.kubernetes.io/name: bourse-trading
-              app.kubernetes.io/component: gateway
+              app.kubernetes.io/name: bourse
+              app.kubernetes.io/component: admin
       containers:
-        - name: gateway
+        - name: admin
           image: bourse:0.4.0
-          args: [start, gateway]
+          args: [start, admin]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:
-                name: bourse-trading
+                name: bourse-settings
           env:
             - name: POD_IP
               valueFrom:
@@ -70,28 +68,30 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: BOURSE_CLUSTER_HOST
+              value: $(POD_IP)
             - name: BOURSE_NODE_NAME
               value: $(POD_NAME)
+            # The overlay must set it: see settings.env.
+            - name: BOURSE_TRADING_ENABLED
+              valueFrom:
+                configMapKeyRef:
+                  name: bourse-settings
+                  key: BOURSE_TRADING_ENABLED
             - name: BOURSE_REDIS_URL
               valueFrom:
                 secretKeyRef:
                   name: bourse-redis
                   key: gateway
-            - name: BOURSE_EXCHANGE_CLIENT_HOST
-              value: $(POD_IP)
-            - name: BOURSE_EXCHANGE_SECRETS
-              value: /etc/bourse-exchange
+            - name: HZ_LITEMEMBER_ENABLED
+              value: "true"
             - name: BOURSE_GATEWAY_HOST
               value: 0.0.0.0
             - name: BOURSE_GATEWAY_PORT
               value: "8090"
-            - name: BOURSE_GATEWAY_BINARY
-              value: "true"
-            # The Ingress or Gateway in front of the Service terminates TLS.
+            # The Ingress terminates TLS.
             - name: BOURSE_GATEWAY_PLAIN
               value: "true"
-            - name: BOURSE_ROUTING_WEB
-              value: http://bourse-web
             - name: BOURSE_GATEWAY_FOLDER
               value: /data/gateway
             - name: BOURSE_GATEWAY_SECRET_FILE
@@ -101,20 +101,27 @@ spec:
                 secretKeyRef:
                   name: bourse-database-gateway
                   key: url
-            # Used at the first start only. Without it, the gateway writes a random password to its folder.
+            # Used at the first start only. Without it, one pod writes a random password to its folder.
             - name: BOURSE_GATEWAY_OPERATOR_PASSWORD
               valueFrom:
                 secretKeyRef:
                   name: bourse-operator
                   key: password
                   optional: true
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            # Adds the DNS names of the Service.
+            - name: BOURSE_HTTP_ALLOWED_HOSTS
+              value: $(BOURSE_HTTP_ALLOWED_HOSTS),bourse-admin,bourse-admin.$(NAMESPACE),bourse-admin.$(NAMESPACE).svc,bourse-admin.$(NAMESPACE).svc.cluster.local
           ports:
+            - name: cluster
+              containerPort: 5701
             - name: management
               containerPort: 9080
             - name: http
               containerPort: 8090
-            - name: binary
-              containerPort: 8095
           startupProbe:
             httpGet:
               path: /health/live
@@ -135,12 +142,17 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3
+          # Wait until new connections go to other pods, then stop the server.
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -148,27 +160,18 @@ spec:
               drop:
                 - ALL
           volumeMounts:
-            - name: exchange-secrets
-              mountPath: /etc/bourse-exchange
-              readOnly: true
             - name: gateway-secret
               mountPath: /etc/bourse-gateway
               readOnly: true
+            - name: cluster
+              mountPath: /etc/bourse
+              readOnly: true
             - name: data
               mountPath: /data
-            - name: shared-memory
-              mountPath: /dev/shm
             - name: temporary
               mountPath: /tmp
       volumes:
-        - name: exchange-secrets
-          secret:
-            secretName: bourse-exchange
-            defaultMode: 0440
-            items:
-              - key: gateway
-                path: gateway
-        # All gateways have the same secret.
+        # All pods have the same secret.
         - name: gateway-secret
           secret:
             secretName: bourse-gateway
@@ -176,11 +179,9 @@ spec:
             items:
               - key: secret
                 path: secret
-        # Buffers of the media driver. They count as memory of the container.
-        - name: shared-memory
-          emptyDir:
-            medium: Memory
-            sizeLimit: 512Mi
+        - name: cluster
+          configMap:
+            name: bourse-cluster
         - name: temporary
           emptyDir:
             sizeLimit: 256Mi
@@ -196,28 +197,67 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: bourse-gateway
+  name: bourse-admin
   labels:
-    app.kubernetes.io/component: gateway
+    app.kubernetes.io/component: admin
 spec:
   selector:
-    app.kubernetes.io/name: bourse-trading
-    app.kubernetes.io/component: gateway
+    app.kubernetes.io/name: bourse
+    app.kubernetes.io/component: admin
   ports:
     - name: http
       port: 80
       targetPort: http
-    - name: binary
-      port: 8095
-      targetPort: binary
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: bourse-gateway
+  name: bourse-admin
 spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      app.kubernetes.io/name: bourse-trading
-      app.kubernetes.io/component: gateway
+      app.kubernetes.io/name: bourse
+      app.kubernetes.io/component: admin
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: bourse-admin
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: bourse
+      app.kubernetes.io/component: admin
+  policyTypes: ["Ingress"]
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values: ["web", "history"]
+      ports:
+        - protocol: TCP
+          port: http
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: bourse-admin
+spec:
+  groups:
+    - name: bourse-admin
+      rules:
+        # With absent() alone, a deployment in another namespace would hide the loss.
+        - alert: BourseAdminAbsent
+          expr: |-
+            count by (namespace) (last_over_time(bourse_gateway_database_connected[1h]))
+              unless count by (namespace) (bourse_gateway_database_connected)
+              or on () absent(bourse_gateway_database_connected)
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: no admin process is reporting metrics
+            description: Users cannot log in, and their alerts do not fire. Check the bourse-admin pods and their logs.
