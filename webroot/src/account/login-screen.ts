@@ -28,7 +28,7 @@ export async function showLoginScreen(): Promise<void> {
       ? html`<h2>Your role requires 2FA</h2>
           <button class="button primary" @click=${() => secondFactorWanted.emit()}>Set up 2FA</button>
           <button class="button" @click=${signOut}>Log out</button>`
-      : html`<h2>Log in</h2>
+      : html`<h2>Log in to Bourse</h2>
           ${form(submitted, draw)}
           <p class="quiet">This service is private. Ask its operator for an invitation.</p>`;
   };

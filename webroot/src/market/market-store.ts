@@ -41,6 +41,7 @@ export class MarketStore {
   constructor(
     private readonly source: MarketSource,
     private readonly clock: Clock,
+    private readonly hasOrderBooks = () => true,
   ) {
     this.stream = source.stream({
       connected: () => this.connected(),
@@ -108,9 +109,11 @@ export class MarketStore {
       needsTrades: false,
       isCalling: false,
     };
-    market.setListed(!this.isAbsent);
+    market.setListed(this.hasOrderBooks() && !this.isAbsent);
     this.watched.set(symbol, added);
-    this.stream.follow({ symbol, depth: this.depth });
+    if (this.hasOrderBooks()) {
+      this.stream.follow({ symbol, depth: this.depth });
+    }
     if (!this.hasTurns) {
       this.hasTurns = true;
       this.clock.after(TURN, () => this.turn());

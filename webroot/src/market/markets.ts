@@ -1,6 +1,7 @@
 import { systemClock } from '../../../clients/typescript/src/bourse.ts';
 import { applied } from '../actions/applied.ts';
 import { Value } from '../kit/value.ts';
+import { offered } from '../offered.ts';
 import { server } from '../rest.ts';
 import { sourceOf } from './market-source.ts';
 import { MarketStore } from './market-store.ts';
@@ -12,5 +13,6 @@ export const hashClient = new Value(server);
 export const markets = new MarketStore(
   sourceOf(server, () => hashClient.value),
   systemClock,
+  () => offered.value.orderBooks,
 );
 applied.watch((actions) => markets.setActions(actions));

@@ -67,7 +67,7 @@ function summary({ processes, exchange, servers, engines, safe }: SystemMap): un
 }
 
 function content(map: SystemMap, kills: readonly Kill[]): TemplateResult {
-  const stages = stagesOf(map);
+  const stages = stagesOf(map, offered.value.trading);
   const hint = map.processes.some((process) => process.killable)
     ? 'Kill a process to test failover and check for message loss.'
     : html`Killing processes is disabled here. To try a failover, run <code>./bourse start demo</code>.`;

@@ -17,18 +17,19 @@ export interface Stage {
 }
 
 /** Arranges the processes by group. A process with several groups appears in each. */
-export function stagesOf(map: SystemMap): Stage[] {
-  const groups = new Set([...FLOW, ...map.processes.flatMap((process) => groupsOf(process, map))]);
+export function stagesOf(map: SystemMap, hasExchange = true): Stage[] {
+  const groups = new Set([...FLOW, ...map.processes.flatMap((process) => groupsOf(process, map, hasExchange))]);
   const members = (group: string): Member[] =>
     map.processes
-      .filter((process) => groupsOf(process, map).includes(group))
+      .filter((process) => groupsOf(process, map, hasExchange).includes(group))
       .map((process) => ({ process, work: workOf(process, group, map) }));
   return [...groups].map((group) => ({ group, members: members(group) })).filter((stage) => stage.members.length > 0);
 }
 
-/** The group `trading` is the gateway with its services, and may include the exchange. */
-function groupsOf({ name, groups }: SystemProcess, { exchange }: SystemMap): string[] {
-  const named = groups.filter((group) => group !== 'servers').map((group) => (group === 'trading' ? 'gateway' : group));
+/** The group `trading` is the gateway or admin with its services, and may include the exchange. */
+function groupsOf({ name, groups }: SystemProcess, { exchange }: SystemMap, hasExchange: boolean): string[] {
+  const gateway = hasExchange ? 'gateway' : 'admin';
+  const named = groups.filter((group) => group !== 'servers').map((group) => (group === 'trading' ? gateway : group));
   return exchange.some((node) => node.process === name) ? [...named, 'exchange'] : named;
 }
 

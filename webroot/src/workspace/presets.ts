@@ -47,8 +47,12 @@ export const PRESETS: Record<string, Layout> = {
   ),
 };
 
-/** Removes the presets that need trading or order books. Call it before the layouts are shown. */
+/** Adapts the presets to a server without trading or order books. Call it before the layouts are shown. */
 export function limitPresets({ signIn, trading, orderBooks }: Configuration): void {
+  if (!trading) {
+    const health = split(42, tabs(28, 'overview'), tabs(72, 'cluster', 'latency', 'queues'));
+    PRESETS['Operate'] = split(1, health, tabs(58, 'users', 'engine', 'audit', 'configuration'));
+  }
   const offered = { Trade: trading, 'Order flow': orderBooks, Operate: signIn };
   Object.entries(offered).forEach(([name, isOffered]) => isOffered || delete PRESETS[name]);
 }

@@ -7,9 +7,9 @@ const PASSWORD = 'nine tulips in a row';
 describe('a private signal service', () => {
   it('shows data only between an invitation and its revocation @private', async () => {
     const name = unique('guest-');
-    const denied: string[] = [];
+    const failed: string[] = [];
     const prepare = ({ page }: Opened): unknown =>
-      page.on('response', (response) => [401, 403].includes(response.status()) && denied.push(response.url()));
+      page.on('response', (response) => response.status() >= 400 && failed.push(response.url()));
     const { page: staff } = await open({ path: '?layout=operate', user: await operator(), prepare, spoils: true });
     const users = staff.locator('[data-panel=users]');
     await act(users, 'Invite', { user: name });
@@ -18,7 +18,7 @@ describe('a private signal service', () => {
     await expect(users.getByRole('row', { name })).toContainText('Invited');
     await expect(staff.locator('[data-panel=overview]')).toContainText('Healthy');
 
-    const { page, network } = await open({ path: '?panels=watchlist', prepare, spoils: true });
+    const { page, network } = await open({ path: '?panels=watchlist,book', prepare, spoils: true });
     const watchlist = page.locator('[data-panel=watchlist]');
     await expect(page.getByRole('button')).toHaveText(['Log in']);
     expect(await violations(page, '.login-screen')).toEqual([]);
@@ -32,7 +32,7 @@ describe('a private signal service', () => {
     network.disconnect(/websocket/);
     await page.reload();
     await expect(watchlist).toContainText('IBM');
-    expect(denied).toEqual([]);
+    expect(failed).toEqual([]);
 
     await page.getByTestId('trade-user').click();
     await page.getByRole('menuitem', { name: 'Log out' }).click();
