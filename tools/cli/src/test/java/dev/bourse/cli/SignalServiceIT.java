@@ -86,6 +86,7 @@ class SignalServiceIT {
         MarketApi restarted = start(HTTP, CALENDAR);
         trade("2026-03-03T14:31:00Z", 106);
         awaitChange(restarted, "6");
+        shell("echo 'last > 1000' > dear.scan && ./bourse engine put dear dear.scan");
         shell("./bourse backup backups && ./bourse verify backups");
         kill();
         shell("rm -r data .bourse && ./bourse restore backups");
@@ -94,6 +95,8 @@ class SignalServiceIT {
         MarketApi restored = start(HTTP, CALENDAR);
         trade("2026-03-03T14:32:00Z", 107);
         awaitChange(restored, "7");
+        assertThat(shell("./bourse engine list")).contains("dear");
+        assertThat(folder.resolve("data/exchange")).doesNotExist();
         MarketApi operator = restored.operator(folder.resolve(".bourse/gateway"));
         await().pollInterval(Polling.SLOW)
                 .untilAsserted(() -> assertThat(operator.post(
