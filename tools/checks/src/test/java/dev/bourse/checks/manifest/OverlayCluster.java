@@ -112,7 +112,10 @@ final class OverlayCluster implements AutoCloseable {
             if (!pod.name().matches("bourse-(admin|web)-.*")) {
                 awaitProbe(pod, isServer(pod) ? "readinessProbe" : "startupProbe");
             } else {
-                await().pollInterval(Polling.SLOW).untilAsserted(() -> {requireAlive(); assertThat(log(pod)).contains("waiting for a cluster member");});
+                await().pollInterval(Polling.SLOW).untilAsserted(() -> {
+                    requireAlive();
+                    assertThat(log(pod)).contains("waiting for a cluster member");
+                });
             }
         }
         serversFirst.forEach(pod -> awaitProbe(pod, "readinessProbe"));
@@ -238,7 +241,7 @@ final class OverlayCluster implements AutoCloseable {
                 : YamlValues.text(http, "port");
         String url = "http://" + pod.address() + ":" + pod.port(port) + YamlValues.text(http, "path");
         await().pollInterval(Polling.SLOW).untilAsserted(() -> {
-requireAlive();
+            requireAlive();
             Program.Result answer = http.isEmpty()
                     ? Program.run("bash", "-c", ": < /dev/tcp/" + pod.address() + "/" + pod.port(port))
                     : Program.run("curl", "-sS", "--noproxy", "*", "--fail-with-body", "-m", "5", url);
@@ -248,13 +251,13 @@ requireAlive();
         });
     }
 
-private void requireAlive() {
-            running.forEach((each, process) -> {
-                if (!process.isAlive()) {
-                    throw new IllegalStateException(each.name() + " has ended: " + log(each));
-                }
-            });
-}
+    private void requireAlive() {
+        running.forEach((each, process) -> {
+            if (!process.isAlive()) {
+                throw new IllegalStateException(each.name() + " has ended: " + log(each));
+            }
+        });
+    }
 
     private static boolean isServer(Pod pod) {
         return pod.labels().containsValue("bourse-servers");

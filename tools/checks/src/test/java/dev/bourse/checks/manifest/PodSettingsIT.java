@@ -22,12 +22,21 @@ class PodSettingsIT {
     @ValueSource(strings = {"development", "development-feeds", "production", "signals"})
     void everySignalGroupKnowsItsVariables(String overlay) {
         List<Map<String, Object>> documents = Manifests.render(overlay);
-        Stream<Group> groups = Stream.of(new DataGroup(), new StateGroup(), new ClassificationGroup(), new WebGroup(), new HistoryGroup(), new AdminGroup());
+        Stream<Group> groups = Stream.of(
+                new DataGroup(),
+                new StateGroup(),
+                new ClassificationGroup(),
+                new WebGroup(),
+                new HistoryGroup(),
+                new AdminGroup());
 
-        assertThat(groups).allSatisfy(group -> assertThat(Workloads.of(documents).stream()
-                .filter(workload -> Workloads.podLabels(workload).containsValue(group.name()))
-                .map(new PodEnvironment(documents)::withoutSecrets)
-                .flatMap(variables -> Application.settings(List.of(), variables, group).faults().stream()))
-                .noneMatch(fault -> fault.contains("is not known")));
+        assertThat(groups)
+                .allSatisfy(group -> assertThat(Workloads.of(documents).stream()
+                                .filter(workload ->
+                                        Workloads.podLabels(workload).containsValue(group.name()))
+                                .map(new PodEnvironment(documents)::withoutSecrets)
+                                .flatMap(variables ->
+                                        Application.settings(List.of(), variables, group).faults().stream()))
+                        .noneMatch(fault -> fault.contains("is not known")));
     }
 }
