@@ -185,8 +185,6 @@ public final class AdminGroup implements Group {
                                 up.context(),
                                 () -> Future.succeededFuture(
                                         up.services().users().ended(after))))
-                        // The caller's reader and its waiting requests belong to the caller's event loop.
-                        .map(ended -> Contexts.on(Vertx.currentContext(), ended))
                         .orElseGet(() -> Future.failedFuture("the admin group has not started")),
                 () -> running.flatMap(up -> up.endpoint().origin()));
     }

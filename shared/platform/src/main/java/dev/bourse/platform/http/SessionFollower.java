@@ -2,6 +2,7 @@ package dev.bourse.platform.http;
 
 import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.time.Clock;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -50,7 +51,11 @@ public final class SessionFollower {
             reader.failed("the setting sessions.gateway is none");
             return Future.succeededFuture();
         }
-        SessionFollower follower = new SessionFollower(source, reader, clock);
+        // A gateway in this process responds on its own event loop, where the reader and waiting requests must not run.
+        Context context = vertx.getOrCreateContext();
+        SessionSource onContext =
+                number -> Future.fromCompletionStage(source.after(number).toCompletionStage(), context);
+        SessionFollower follower = new SessionFollower(onContext, reader, clock);
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> follower.poll());
         return follower.poll();
     }
