@@ -1,5 +1,5 @@
 # A private signal service that survives the loss of any one of three zones. Set your host name in ingress.yaml and your
-# instruments in universe.csv. See "Signal service" in ../../README.md.
+# instruments in universe.csv. See docs/operate/signal-service.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: bourse-signals
