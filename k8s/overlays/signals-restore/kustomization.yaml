@@ -1,5 +1,5 @@
 # Your overlay with none of Bourse's pods, and with a job that fills its empty stores from the latest backup.
-# See "Restoring a signal service" in ../../README.md.
+# See docs/operate/signal-service.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 # Name your overlay and its namespace here.
