@@ -80,7 +80,7 @@ function content(signal: SignalPart, { verdict, published, recomputed, states }:
           ${facts(columns)}
         </details>`,
     )}
-    <details>
+    <details ?hidden=${published.bytes === ''}>
       <summary>${published.bytes.length / 2} bytes</summary>
       ${results.map(
         ({ bytes }, index) =>

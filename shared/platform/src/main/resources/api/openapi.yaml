@@ -7801,14 +7801,15 @@ components:
         class: {type: string, description: 'New class of the instrument, such as NEW_HIGH'}
         strength: {type: integer, format: int64, description: 'In 1/10,000. Each engine defines its meaning'}
         price: {$ref: '#/components/schemas/DecimalText', description: Price of that trade. Omitted if the engine did not use it}
-        reason: {type: string, description: Human-readable reason for the signal}
+        reason: {type: string, description: Human-readable reason for the signal. A fixed text if the formula is hidden}
         neutral: {type: boolean, description: 'True for a return to the engine''s normal class, otherwise omitted'}
     EngineIds:
       type: object
       required: [engines]
       properties:
         engines: {type: array, items: {type: string}}
-      examples: [{engines: [crossover, range, reversion]}]
+        published: {type: object, description: 'The version of each engine whose formula is published, by engine ID'}
+      examples: [{engines: [oversold, range], published: {range: '1'}}]
     AnalysisEngine:
       type: object
       required: [engine, version, status, details, classes, publishFormula]
@@ -7816,7 +7817,7 @@ components:
         engine: {type: string}
         version: {type: string}
         status: {type: string, enum: [loading, warming-up, running, failing, suspended]}
-        details: {type: array, items: {type: string}, description: 'Errors and missing inputs, without exception messages or stack traces'}
+        details: {type: array, items: {type: string}, description: 'Errors and missing inputs, without exception messages or stack traces. Empty if the formula is hidden'}
         classes: {type: array, items: {$ref: '#/components/schemas/EngineClass'}}
         publishFormula: {type: boolean, description: Whether all users may see this version's formula and inputs. True for built-in engines}
       examples: [{engine: trend, version: '1', status: running, publishFormula: true, details: [], classes: [{class: UP, neutral: false, symbols: [ACME]}]}]
@@ -8029,14 +8030,14 @@ components:
         signal: {$ref: '#/components/schemas/Signal'}
         inputs:
           type: array
-          description: The values that the engine used. A model names its first 16
+          description: The values that the engine used. A model names its first 16. Only the price if the formula is hidden
           items:
             type: object
             required: [name]
             properties:
               name: {type: string}
               value: {type: string, description: A decimal number. Omitted if it was not known}
-        bytes: {type: string, description: 'The row in a batch of signals, in hexadecimal digits'}
+        bytes: {type: string, description: 'The row in a batch of signals, in hexadecimal digits. Empty if the formula is hidden'}
     ReportedOrder:
       type: object
       required: [time, orderId, account, symbol, side, orderType, quantity, filledQuantity, status]

@@ -134,12 +134,13 @@ public final class AdminGroup implements Group {
 
     private static Future<Integer> serve(
             AdminServices services, AdminContext context, Contract contract, Node node, Optional<RedisAddress> redis) {
+        AnalysisChecks checks = AnalysisChecks.ofCluster(node, context.context());
         List<Feature> features = services.features(
-                AnalysisChecks.ofCluster(node, context.context()),
+                checks,
                 new ProcessSurvey(
                         context.vertx(), redis, Optional.of(node.vertx().eventBus())),
                 redis.map(services::connect));
-        Calls calls = services.calls(contract, new CallsInProgress(context.users(), MAX_REQUESTS, 1), features);
+        Calls calls = services.calls(contract, new CallsInProgress(context.users(), MAX_REQUESTS, 1), checks, features);
         for (Call call : Call.values()) {
             if (!calls.has(call)) {
                 calls.put(call, request -> Future.failedFuture(withoutTrading(call.operation())));

@@ -7,6 +7,7 @@ import dev.bourse.admin.call.Audit;
 import dev.bourse.admin.call.Calls;
 import dev.bourse.admin.call.CallsInProgress;
 import dev.bourse.admin.call.Feature;
+import dev.bourse.admin.call.FormulaAccess;
 import dev.bourse.admin.call.ReportedReads;
 import dev.bourse.admin.console.ConsoleFeature;
 import dev.bourse.admin.console.ReportedCommands;
@@ -15,6 +16,7 @@ import dev.bourse.admin.rest.GatewayApi;
 import dev.bourse.admin.store.AdminStores;
 import dev.bourse.admin.users.UsersFeature;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.cluster.PublishedEngines;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.Contract;
@@ -94,12 +96,12 @@ public final class AdminServices {
     public List<Feature> features(AnalysisChecks checks, ProcessSurvey survey, Optional<RedisLink> redis) {
         return List.of(
                 users,
-                new AlertsFeature(context, options.webhooks(), stores, checks),
+                new AlertsFeature(context, options.webhooks(), stores, checks, formulas(checks)),
                 new ConsoleFeature(context, redis, survey));
     }
 
     /** Creates the request dispatcher, with the handlers of these features. */
-    public Calls calls(Contract contract, CallsInProgress quota, List<Feature> features) {
+    public Calls calls(Contract contract, CallsInProgress quota, AnalysisChecks checks, List<Feature> features) {
         Clock clock = context.clock();
         ReportedReads reads = new ReportedReads(
                 stores.audit(), context.users(), clock, options.storage().auditReads());
@@ -110,7 +112,7 @@ public final class AdminServices {
                         users.secondFactors(),
                         context.telemetry().hop("gateway"),
                         quota,
-                        options.access().isPrivate())
+                        formulas(checks))
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
                 .putIndependent(
                         Call.TIME,
@@ -118,6 +120,10 @@ public final class AdminServices {
                 .putIndependent(Call.RECORD_READ, reads::record);
         features.forEach(feature -> feature.addTo(calls));
         return calls;
+    }
+
+    private FormulaAccess formulas(AnalysisChecks checks) {
+        return new FormulaAccess(options.access().mode(), new PublishedEngines(context.vertx(), checks::published));
     }
 
     /** Adds the REST API to a router, and starts listening. Returns the port. */

@@ -1,5 +1,6 @@
 package dev.bourse.classification;
 
+import dev.bourse.classification.builtin.RangeEngine;
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.partition.RegistryClasses;
@@ -30,6 +31,27 @@ record EngineOverview(Node node, Engines engines, PartitionClassifiers classifie
         }
         later.registry().versions().forEach(version -> classes.put(version.engine(), new JsonArray(version.classes())));
         return classes;
+    }
+
+    /** The version of each engine whose formula is published, by engine ID. */
+    JsonObject published() {
+        JsonObject versions = new JsonObject();
+        for (Engine.Cost cost : Engine.Cost.values()) {
+            engines.of(cost).stream()
+                    .filter(EngineOverview::isBuiltIn)
+                    .forEach(engine -> versions.put(engine.id(), engine.version()));
+        }
+        for (RegistryClasses.Entry entry : later.latestVersions()) {
+            versions.remove(entry.version().engine());
+            if (later.isPublished(entry.version())) {
+                versions.put(entry.version().engine(), entry.version().name());
+            }
+        }
+        return versions;
+    }
+
+    private static boolean isBuiltIn(Engine engine) {
+        return engine.getClass().getPackageName().equals(RangeEngine.class.getPackageName());
     }
 
     /** The status of the engine versions in this process. */
@@ -83,7 +105,7 @@ record EngineOverview(Node node, Engines engines, PartitionClassifiers classifie
                     describe(engine.classes(), className(engine, engine.restingClass()), current)
                             .engine(engine.id())
                             .version(engine.version())
-                            .publishFormula(true));
+                            .publishFormula(isBuiltIn(engine)));
         }
     }
 

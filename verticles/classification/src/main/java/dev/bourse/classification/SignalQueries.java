@@ -103,6 +103,7 @@ final class SignalQueries {
         }
         switch (String.valueOf(message.body().getValue("op"))) {
             case "engines" -> message.reply(engines.classNames());
+            case "published" -> message.reply(engines.published());
             case "statuses" -> message.reply(engines.statuses());
             case "members" -> reply(message, engines.classes());
             case "explain" -> reply(message, earlier.transform(known -> explain(message.body())));

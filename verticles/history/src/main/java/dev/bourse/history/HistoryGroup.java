@@ -118,7 +118,7 @@ public final class HistoryGroup extends ServiceGroup {
         closeOnStop(node, ofUsers);
         ReadLog log = gateway.map(local -> local.reads().apply(vertx))
                 .orElseGet(() -> ReadLog.at(vertx, options.sessions()::gateway));
-        HistoryServer server = new HistoryServer(vertx, options, ofUsers, log, node.clock());
+        HistoryServer server = new HistoryServer(vertx, options, ofUsers, log, node);
         return recorders
                 .logsCreated()
                 .compose(created -> node.vertx().executeBlocking(() -> {

@@ -6,8 +6,13 @@ import dev.bourse.history.query.QueryProcess;
 import dev.bourse.platform.access.AccessToken;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.SessionReader;
+import dev.bourse.platform.cluster.ConditionChecks;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.PublishedEngines;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.ReadAdmission;
 import dev.bourse.platform.http.ReadLog;
@@ -18,7 +23,6 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.request.Body;
 import dev.bourse.platform.request.Fields;
-import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -26,9 +30,8 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
 
 /**
- * Serves {@code /v1/history} by the OpenAPI contract, to every user with an access token. All tables have public market
- * data, but queries are expensive. A user has one of the {@link QueryProcesses} at a time, and an address never has all
- * of them. Runs on one event loop.
+ * Serves {@code /v1/history} by the OpenAPI contract, to every user with an access token. Queries are expensive. A user
+ * has one of the {@link QueryProcesses} at a time, and an address never has all of them. Runs on one event loop.
  */
 final class HistoryServer {
     /** The group whose calls of the contract are answered here. */
@@ -44,27 +47,35 @@ final class HistoryServer {
     private final HistoryOptions options;
     private final QueryProcesses processes;
     private final ReadLog log;
-    private final Clock clock;
+    private final Node node;
 
-    HistoryServer(Vertx vertx, HistoryOptions options, QueryProcesses processes, ReadLog log, Clock clock) {
+    HistoryServer(Vertx vertx, HistoryOptions options, QueryProcesses processes, ReadLog log, Node node) {
         this.vertx = vertx;
         this.options = options;
         this.processes = processes;
         this.log = log;
-        this.clock = clock;
+        this.node = node;
     }
 
     Future<Router> router(SessionReader reader) {
         ReadAdmission admission =
-                new ReadAdmission(options.requests(), reader, log, clock, new FairPool("queries", UNFINISHED));
+                new ReadAdmission(options.requests(), reader, log, node.clock(), new FairPool("queries", UNFINISHED));
         FairPool turns = new FairPool(
                 "queries", new Shares(processes.count(), processes.count() - 1, 1), UNFINISHED.forAnyAddress());
         return Contract.read(vertx, GROUP).map(contract -> {
-            Operations operations = new Operations(contract).put("queryHistory", request -> {
-                AccessToken caller = admission.authenticate(request.authorization());
-                contract.authorize("queryHistory", caller.role());
-                return query(caller, new Body.HistoryQuery(Fields.of(request.body())));
-            });
+            PublishedEngines published =
+                    new PublishedEngines(vertx, new ConditionChecks(node, vertx.getOrCreateContext())::published);
+            ContractRouter.Service operations = (id, context) -> new Operations(contract)
+                    .put("queryHistory", request -> {
+                        AccessToken caller = admission.authenticate(request.authorization());
+                        contract.authorize("queryHistory", caller.role());
+                        boolean seesAll = caller.role() == Role.OPERATOR
+                                || AccessPolicy.modeOf(context) == AccessPolicy.Mode.LOCAL;
+                        return (seesAll ? Future.succeededFuture(FormulaFilter.SHOW_ALL) : published.filter())
+                                .compose(formulas ->
+                                        query(caller, formulas, new Body.HistoryQuery(Fields.of(request.body()))));
+                    })
+                    .answer(id, context);
             BodyHandler bodies = BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES);
             Router router = Router.router(vertx);
             router.post("/v1/history/query").handler(context -> {
@@ -79,12 +90,12 @@ final class HistoryServer {
         });
     }
 
-    private Future<Reply> query(AccessToken caller, Body.HistoryQuery body) {
+    private Future<Reply> query(AccessToken caller, FormulaFilter formulas, Body.HistoryQuery body) {
         QueryLimits max = options.query();
         long rows = Math.min(body.limit().wholeOr(max.rows()), max.rows());
         return processes
                 .query(
-                        new QueryProcess.User(caller.user(), caller.role() == Role.OPERATOR),
+                        new QueryProcess.User(caller.user(), caller.role() == Role.OPERATOR, formulas),
                         body.sql().string(),
                         new QueryLimits(max.time(), max.megabytes(), max.threads(), rows))
                 .map(Reply::ok)

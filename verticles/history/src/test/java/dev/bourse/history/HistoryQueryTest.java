@@ -2,6 +2,7 @@ package dev.bourse.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +17,7 @@ import dev.bourse.history.record.RowBuilder;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.Journal;
 import dev.bourse.history.storage.ParquetFiles;
+import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.TickSql;
@@ -32,8 +34,10 @@ import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.score.HorizonScore;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.BarRequest;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -112,6 +116,75 @@ class HistoryQueryTest {
         StringBuilder csv = new StringBuilder();
         database.query(sql, LIMITS, new CsvRows(csv));
         return csv.toString();
+    }
+
+    @Test
+    void noFunctionReadsHiddenInputsFromTheFiles() throws IOException, SQLException {
+        RowBuilder rows = new RowBuilder();
+        for (String version : List.of("1", "2")) {
+            rows.row(NOON.toEpochMilli() * 1_000)
+                    .put("A")
+                    .put(1)
+                    .put("trend")
+                    .put(version)
+                    .put("UP")
+                    .put(1, 4)
+                    .put("canary_last=7 last=1.5 #neutral #reason=YQ==")
+                    .end();
+        }
+        try (Journal journal = Journal.open(history, HistoryTable.SIGNALS)) {
+            journal.append(rows.lines(), "1");
+            journal.roll();
+            files.convert(TODAY);
+            journal.append(rows.lines(), "2");
+        }
+        Files.createDirectories(history.table("ticks"));
+        FormulaFilter formulas = FormulaFilter.of(JsonObject.of("trend", "2"));
+        StringBuilder csv = new StringBuilder();
+
+        database.query(
+                "SELECT version, inputs, count(*) AS n FROM (FROM signals UNION ALL FROM signals_2026_12"
+                        + " UNION ALL FROM signals_2026_12_21) GROUP BY ALL ORDER BY 1",
+                LIMITS,
+                formulas,
+                new CsvRows(csv));
+
+        assertThat(csv.toString().lines())
+                .containsExactly(
+                        "version,inputs,n",
+                        "1,last=1.5 #neutral,4",
+                        "2,canary_last=7 last=1.5 #neutral #reason=YQ==,4");
+        assertThat(query("SELECT count(*) AS n FROM signals_2026_12_22")).isEqualTo("n\n4\n");
+        assertSignalFilesAreDenied(formulas);
+    }
+
+    private void assertSignalFilesAreDenied(FormulaFilter formulas) {
+        HistoryFiles recorded = history.files("signals");
+        for (String file :
+                List.of(recorded.parts().getFirst(), recorded.journals().getFirst())) {
+            String relative = folder.relativize(Path.of(file)).toString();
+            for (String path : List.of(
+                    file,
+                    "file://" + file,
+                    "/proc/self/root" + file,
+                    folder + "/ticks/../" + relative,
+                    folder + "/ticks/.[.]/" + relative,
+                    folder + "/ticks/**/../" + relative,
+                    folder + "/**")) {
+                for (String function :
+                        List.of("read_blob", file.endsWith(".parquet") ? "parquet_metadata" : "read_csv")) {
+                    String attack = "SELECT f.* FROM signals, " + function + "('" + path + "') f";
+                    StringBuilder result = new StringBuilder();
+
+                    Throwable denied =
+                            catchThrowable(() -> database.query(attack, LIMITS, formulas, new CsvRows(result)));
+                    assertThat(result.toString().lines().skip(1)).as(attack).isEmpty();
+                    assertThat(String.valueOf(denied))
+                            .as(attack)
+                            .containsPattern("^null$|Permission Error|No files found");
+                }
+            }
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.PublishedEngines;
 import dev.bourse.platform.http.AccessGuard;
 import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.ConnectionGuard;
@@ -186,9 +187,14 @@ public final class WebServer extends VerticleBase {
         clients.onConnect(turns::wake);
         setInstruments(node.instruments().universe());
         HistoryQueries history = new HistoryQueries(node.vertx(), context);
-        AnalysisApi rest =
-                new AnalysisApi(market, signals, sortedRowsCache, owners, history, news, upstreams::simulation);
-        Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
+
+        PublishedEngines published = new PublishedEngines(vertx, new ConditionChecks(node, context)::published);
+        if (options.access().mode() != AccessPolicy.Mode.LOCAL) {
+            published.follow();
+        }
+        AnalysisApi rest = new AnalysisApi(
+                market, signals, sortedRowsCache, owners, history, news, upstreams::simulation, published);
+        Bridge bridge = new Bridge(clients, published, options.sockets(), node.clock(), node.telemetry());
         chartChecks = new OnDemandTimer(context, CHART_CHECK_MILLIS, () -> {
             charts.due(node.clock().monotonicMillis()).forEach(request -> refresh(request, ofCharts, history));
             return charts.size() > 0;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The price at which a signal occurred, which is the engine's input {@value #INPUT}. */
 public final class SignalPrice {
-    private static final String INPUT = "last";
+    public static final String INPUT = "last";
 
     private SignalPrice() {}
 

@@ -90,6 +90,11 @@ public final class ConditionChecks {
                 }));
     }
 
+    /** The version of each engine whose formula is published, by engine ID. */
+    public Future<JsonObject> published() {
+        return ask(Stage.SIGNALS.query(0), JsonObject.of("op", "published"));
+    }
+
     private static boolean isScan(Api.MarketCondition condition) {
         return condition.type().equals("scan");
     }

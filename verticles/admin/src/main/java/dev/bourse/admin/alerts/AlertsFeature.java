@@ -3,6 +3,7 @@ package dev.bourse.admin.alerts;
 import dev.bourse.admin.call.AdminContext;
 import dev.bourse.admin.call.Calls;
 import dev.bourse.admin.call.Feature;
+import dev.bourse.admin.call.FormulaAccess;
 import dev.bourse.admin.store.AdminStores;
 import dev.bourse.admin.users.RandomIds;
 import dev.bourse.platform.http.problem.Problem;
@@ -26,7 +27,12 @@ public final class AlertsFeature implements Feature {
     private final Deliveries deliveries;
     private final AlertCalls alertCalls;
 
-    public AlertsFeature(AdminContext admin, WebhookTargets targets, AdminStores stores, AnalysisChecks analysis) {
+    public AlertsFeature(
+            AdminContext admin,
+            WebhookTargets targets,
+            AdminStores stores,
+            AnalysisChecks analysis,
+            FormulaAccess formulas) {
         this.admin = admin;
         SecureRandom random = new SecureRandom();
         WebhookClient client = new WebhookClient(
@@ -38,7 +44,7 @@ public final class AlertsFeature implements Feature {
                 admin.clock());
         books = new AlertBooks(stores.alerts(), new AlertJson(stores.secret(), random), admin.users());
         watch = new AlertWatch(admin, books, analysis, () -> RandomIds.next(random), stores::restoreTime);
-        deliveries = new Deliveries(admin, books, client);
+        deliveries = new Deliveries(admin, books, client, formulas);
         alertCalls = new AlertCalls(admin, books, analysis, client, deliveries, random);
     }
 

@@ -3,6 +3,9 @@ package dev.bourse.admin.alerts;
 import dev.bourse.admin.alerts.AlertBook.Outcome;
 import dev.bourse.admin.alerts.AlertBook.Webhook;
 import dev.bourse.admin.call.AdminContext;
+import dev.bourse.admin.call.FormulaAccess;
+import dev.bourse.admin.identity.User;
+import dev.bourse.platform.access.Role;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -23,12 +26,14 @@ final class Deliveries {
     private final AdminContext admin;
     private final AlertBooks books;
     private final WebhookClient client;
+    private final FormulaAccess formulas;
     private final Counter delivered;
     private final Counter failed;
     private final Set<String> verified = new HashSet<>();
     private final Set<String> unverified = new HashSet<>();
 
-    Deliveries(AdminContext admin, AlertBooks books, WebhookClient client) {
+    Deliveries(AdminContext admin, AlertBooks books, WebhookClient client, FormulaAccess formulas) {
+        this.formulas = formulas;
         this.admin = admin;
         this.books = books;
         this.client = client;
@@ -85,12 +90,11 @@ final class Deliveries {
                     }
                     Firing firing = taken.get();
                     Webhook webhook = change.after().webhook().orElseThrow();
-                    SignedMessage message = SignedMessage.of(
-                            firing.id(),
-                            "alert.fired",
-                            firing.cause().time(),
-                            AlertJson.document(firing).json());
-                    return post(user, webhook, message)
+                    Role role = admin.users().user(user).map(User::role).orElse(Role.PUBLIC);
+                    return formulas.webhook(role, AlertJson.document(firing).json())
+                            .map(payload -> SignedMessage.of(
+                                    firing.id(), "alert.fired", firing.cause().time(), payload))
+                            .compose(message -> post(user, webhook, message))
                             .compose(outcome -> books.change(user, book -> book.endAttempt(firing, webhook, outcome)));
                 });
     }

@@ -2,6 +2,7 @@ package dev.bourse.admin.call;
 
 import dev.bourse.admin.identity.SecondFactorCodes;
 import dev.bourse.platform.access.Scope;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -29,6 +30,7 @@ public final class Calls {
     private final Audit audit;
     private final SecondFactorCheck secondFactors;
     private final boolean isPrivate;
+    private final FormulaAccess formulas;
     private final Hop trading;
     private final CallsInProgress inProgress;
 
@@ -44,8 +46,9 @@ public final class Calls {
             SecondFactorCheck secondFactors,
             Hop trading,
             CallsInProgress inProgress,
-            boolean isPrivate) {
-        this.isPrivate = isPrivate;
+            FormulaAccess formulas) {
+        this.formulas = formulas;
+        this.isPrivate = formulas.configured() == AccessPolicy.Mode.PRIVATE;
         this.secondFactors = secondFactors;
         this.trading = trading;
         this.inProgress = inProgress;
@@ -96,6 +99,11 @@ public final class Calls {
     /** Returns true if the call has a handler. */
     public boolean has(Call call) {
         return handlers.containsKey(call);
+    }
+
+    /** Executes a call for a REST or WebSocket client, and hides the formulas that it may not see. */
+    public Future<Reply> answer(Call call, Request request, AccessPolicy.Mode mode) {
+        return formulas.answer(call, request.principal().role(), mode, () -> answer(call, request));
     }
 
     /** Executes a call, if its caller may make it. */

@@ -195,7 +195,8 @@ public final class GatewayApi {
                 body = cookie.get().refreshBody();
             }
             String code = Objects.requireNonNullElse(context.request().getHeader(SecondFactorCodes.HEADER), "");
-            reply = calls.answer(call, new Request(principal, address, parameters, body, 0, code));
+            reply = calls.answer(
+                    call, new Request(principal, address, parameters, body, 0, code), AccessPolicy.modeOf(context));
             if (call == Call.ORDER_BATCH) {
                 // Report the limit again, because each command of the batch has counted as a call.
                 rateLimiter.report(principal, address, context.response());

@@ -84,7 +84,7 @@ public final class EngineRegistry {
         Future<Void> write(Buffer chunk);
     }
 
-    /** An ID's entry in the hash {@code engines}, and the scan that is in effect instead. */
+    /** An ID's entry in the hash {@link #ENGINES}, and the scan that is in effect instead. */
     private record Stored(Optional<RegistryEntry> engine, Optional<StoredScan> scan) {
         Optional<RegistryEntry> effective() {
             return scan.map(StoredScan::entry).or(() -> engine);
@@ -197,6 +197,7 @@ public final class EngineRegistry {
             EngineVersion version, Source payload, long time, boolean publishFormula, LongConsumer progress) {
         return requireComplete()
                 .compose(complete -> engines())
+                .map(entries -> publishFormula ? requireOwnName(version, entries) : entries)
                 .compose(entries -> upload(version, payload, 0, isUsed(entries, version), progress))
                 .compose(uploaded -> find(version.engine()))
                 .compose(before -> previous(version, before)
@@ -204,6 +205,22 @@ public final class EngineRegistry {
                                 .compose(kept -> setCurrent(
                                         new RegistryEntry(version, previous, time, publishFormula), before))))
                 .recover(failure -> abandon(version, failure));
+    }
+
+    /** Signals carry only the name of their version, so publishing one would publish its namesakes. */
+    private static Map<String, RegistryEntry> requireOwnName(
+            EngineVersion version, Map<String, RegistryEntry> entries) {
+        RegistryEntry entry = entries.get(version.engine());
+        if (entry != null
+                && !entry.publishFormula()
+                && versions(entry)
+                        .anyMatch(other -> other.name().equals(version.name())
+                                && !other.sha256().equals(version.sha256()))) {
+            throw new IllegalArgumentException(
+                    "version '" + version.name() + "' cannot be published, because a private version has the same name."
+                            + " Give the engine a new version");
+        }
+        return entries;
     }
 
     /** Stores a scan as the new version of any kind of engine. */

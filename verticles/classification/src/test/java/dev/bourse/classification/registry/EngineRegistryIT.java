@@ -60,6 +60,19 @@ class EngineRegistryIT {
     }
 
     @Test
+    void aVersionCannotBePublishedUnderTheNameOfAPrivateOne() throws IOException {
+        Payload secret = new Payload(1);
+        secret.put().await();
+        EngineVersion namesake =
+                new EngineVersion("trend", secret.version.name(), "0".repeat(64), 1, List.of("UP"), "", List.of(), 8);
+
+        assertThatThrownBy(() -> registry.put(
+                                namesake, offset -> Future.succeededFuture(Buffer.buffer("a")), 8, true, done -> {})
+                        .await())
+                .hasMessageContaining("a private version has the same name");
+    }
+
+    @Test
     void aPayloadArrivesOnAnotherMachineAndOlderVersionsAreDeleted() throws IOException {
         Payload first = new Payload(1);
         Payload second = new Payload(2);

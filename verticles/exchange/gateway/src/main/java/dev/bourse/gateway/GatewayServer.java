@@ -75,7 +75,7 @@ final class GatewayServer {
                 new TradingConsoleFeature(context, remoteServices.survey(), stores.proposals())));
         CallsInProgress quota = new CallsInProgress(
                 context.users(), options.model().limits().maxInFlight(), ExchangeClient.MAX_TOGETHER);
-        calls = gateway.admin().calls(contract, quota, features);
+        calls = gateway.admin().calls(contract, quota, remoteServices.checks(), features);
         if (options.exchange() == GatewayOptions.ExchangeKind.SEQUENCER) {
             new ReadBarrier(context).addTo(calls);
         }

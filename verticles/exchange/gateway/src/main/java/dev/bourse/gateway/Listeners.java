@@ -80,7 +80,10 @@ final class Listeners {
             throw Problem.of(ErrorCode.NOT_CONFIGURED, "http.access must also be private for the gateway");
         }
         Address address = ConnectionGuard.of(handshake).client();
-        socketServer.accept(handshake, Party.of(address), connection -> sockets.open(connection, address));
+        socketServer.accept(
+                handshake,
+                Party.of(address),
+                connection -> sockets.open(connection, address, AccessPolicy.modeOf(handshake)));
     }
 
     /** Closes the WebSockets that may no longer stay open. */

@@ -3,6 +3,7 @@ package dev.bourse.history.query;
 import dev.bourse.history.query.QueryException.Reason;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.table.HistorySql;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -51,7 +52,12 @@ public final class HistoryDatabase implements AutoCloseable {
      * @throws QueryException if the text is not exactly one query, is wrong, or exceeds the limits
      */
     public void query(String sql, QueryLimits limits, RowWriter out) throws IOException {
-        run(sql, limits, List.of(), statement -> {
+        query(sql, limits, FormulaFilter.SHOW_ALL, out);
+    }
+
+    /** Runs a query that can read only the inputs that a filter shows. */
+    public void query(String sql, QueryLimits limits, FormulaFilter formulas, RowWriter out) throws IOException {
+        run(sql, limits, List.of(), formulas, statement -> {
             try (ResultSet rows = statement.executeQuery(sql)) {
                 write(rows, limits.rows(), out);
             }
@@ -60,7 +66,7 @@ public final class HistoryDatabase implements AutoCloseable {
 
     /** Runs a query and passes its rows to a reader, until that returns false. The limit of rows does not apply. */
     public void scan(String sql, QueryLimits limits, Predicate<List<@Nullable Object>> reader) throws IOException {
-        run(sql, limits, List.of(), statement -> {
+        run(sql, limits, List.of(), FormulaFilter.SHOW_ALL, statement -> {
             try (ResultSet rows = statement.executeQuery(sql)) {
                 int columns = rows.getMetaData().getColumnCount();
                 boolean wanted = true;
@@ -78,6 +84,7 @@ public final class HistoryDatabase implements AutoCloseable {
                 sql,
                 limits,
                 List.of(path),
+                FormulaFilter.SHOW_ALL,
                 statement -> statement.execute("COPY (SELECT * FROM (" + withoutEnd(sql) + "\n)) TO "
                         + HistorySql.quoted(path) + " (FORMAT parquet, COMPRESSION zstd)"));
     }
@@ -97,11 +104,12 @@ public final class HistoryDatabase implements AutoCloseable {
         void run(Statement statement) throws SQLException, IOException;
     }
 
-    private void run(String sql, QueryLimits limits, List<String> writable, Action action) throws IOException {
+    private void run(String sql, QueryLimits limits, List<String> writable, FormulaFilter formulas, Action action)
+            throws IOException {
         for (int attempt = 1; ; attempt++) {
             long began = Clock.SYSTEM.millis() - FILE_TIME_MILLIS;
             try {
-                attempt(sql, limits, writable, action);
+                attempt(sql, limits, writable, formulas, action);
                 return;
             } catch (SQLException failure) {
                 QueryException explained = explain(failure, limits);
@@ -115,12 +123,12 @@ public final class HistoryDatabase implements AutoCloseable {
         }
     }
 
-    private void attempt(String sql, QueryLimits limits, List<String> writable, Action action)
+    private void attempt(String sql, QueryLimits limits, List<String> writable, FormulaFilter formulas, Action action)
             throws SQLException, IOException {
         QuerySandbox sandbox = idle.getAndSet(null);
-        if (sandbox == null || !sandbox.suits(limits) || !writable.isEmpty()) {
+        if (sandbox == null || !sandbox.suits(limits) || !writable.isEmpty() || !formulas.showsAll()) {
             CloseHelper.close(sandbox);
-            sandbox = new QuerySandbox(history, limits, writable, checked);
+            sandbox = new QuerySandbox(history, limits, writable, checked, formulas, sql);
         }
         boolean keep = false;
         try (Statement statement = sandbox.prepare(sql)) {

@@ -3,6 +3,7 @@ package dev.bourse.history.query;
 import dev.bourse.files.library.DuckDb;
 import dev.bourse.history.confine.Confinement;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.platform.http.FormulaFilter;
 import io.vertx.core.json.JsonArray;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -56,9 +57,16 @@ final class QueryApplication {
     }
 
     /** The line of a query. */
-    static String request(String id, String user, String sql, QueryLimits limits) {
+    static String request(String id, QueryProcess.User user, String sql, QueryLimits limits) {
         return JsonArray.of(
-                        id, user, sql, limits.time().toMillis(), limits.megabytes(), limits.threads(), limits.rows())
+                        id,
+                        user.name(),
+                        sql,
+                        limits.time().toMillis(),
+                        limits.megabytes(),
+                        limits.threads(),
+                        limits.rows(),
+                        user.formulas().json())
                 .encode();
     }
 
@@ -77,7 +85,11 @@ final class QueryApplication {
                 request.getLong(6));
         try {
             Answer rows = new Answer();
-            database.query(request.getString(2), limits, new JsonRows(rows.append(OK + " ")));
+            database.query(
+                    request.getString(2),
+                    limits,
+                    FormulaFilter.of(request.getJsonObject(7)),
+                    new JsonRows(rows.append(OK + " ")));
             return rows.toString();
         } catch (QueryException refused) {
             return refused.reason() + " " + JsonArray.of(String.valueOf(refused.getMessage()));

@@ -3,6 +3,7 @@ package dev.bourse.history.query;
 import dev.bourse.history.confine.LauncherApplication;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import io.vertx.core.json.JsonArray;
@@ -62,7 +63,7 @@ public final class QueryProcess implements AutoCloseable {
      *
      * @param trusted whether the query may run on a system that cannot confine the process
      */
-    public record User(String name, boolean trusted) {}
+    public record User(String name, boolean trusted, FormulaFilter formulas) {}
 
     /** @param number distinguishes the processes of one history */
     public QueryProcess(HistoryFolder history, int number) {
@@ -99,7 +100,7 @@ public final class QueryProcess implements AutoCloseable {
         String[] answer = ask(
                 child,
                 id,
-                QueryApplication.request(id, user.name(), sql, limits) + "\n",
+                QueryApplication.request(id, user, sql, limits) + "\n",
                 limits,
                 limits.time().plusSeconds(1));
         return switch (answer[0]) {

@@ -6,6 +6,7 @@ import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.TickSql;
+import dev.bourse.platform.http.FormulaFilter;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -30,6 +31,7 @@ final class QuerySandbox implements AutoCloseable {
 
     private final HistoryFolder history;
     private final boolean checked;
+    private final boolean redacted;
     private final QueryLimits limits;
     private final Connection connection;
     private final Map<String, String> views = new HashMap<>();
@@ -38,8 +40,15 @@ final class QuerySandbox implements AutoCloseable {
     /**
      * @param writable files that a query may write
      * @param checked false lets a test run any statement on any file
+     * @param sql the first query. Unless the filter shows all formulas, it is the only one
      */
-    QuerySandbox(HistoryFolder history, QueryLimits limits, List<String> writable, boolean checked)
+    QuerySandbox(
+            HistoryFolder history,
+            QueryLimits limits,
+            List<String> writable,
+            boolean checked,
+            FormulaFilter formulas,
+            String sql)
             throws SQLException, IOException {
         for (HistoryTable table : HistoryTable.values()) {
             history.requireColumns(table);
@@ -47,12 +56,19 @@ final class QuerySandbox implements AutoCloseable {
         this.history = history;
         this.limits = limits;
         this.checked = checked;
-        reusable = writable.isEmpty();
+        redacted = !formulas.showsAll();
+        reusable = writable.isEmpty() && !redacted;
         connection = DuckDb.open(limits.megabytes(), limits.threads());
         try (Statement statement = connection.createStatement()) {
             // An idle database would keep these pages.
             statement.execute("SET enable_external_file_cache = false");
             if (checked) {
+                statement.execute("SET temp_directory = ''");
+                if (redacted) {
+                    statement.setQueryTimeout(
+                            Math.toIntExact(Math.max(1, limits.time().toSeconds())));
+                    SignalViews.copy(statement, history, sql, formulas);
+                }
                 lock(statement, writable);
             }
         } catch (SQLException failure) {
@@ -114,7 +130,7 @@ final class QuerySandbox implements AutoCloseable {
             Map<String, UnaryOperator<String>> ofTable = switch (table) {
                 case TICKS -> TickSql.VIEWS;
                 case TRADES -> Map.of("raw_trades", UnaryOperator.identity(), table.wireName(), this::standing);
-                case SIGNALS -> Map.of(table.wireName(), HistorySql::withSignalIds);
+                case SIGNALS -> redacted ? Map.of() : Map.of(table.wireName(), HistorySql::withSignalIds);
                 case AMENDMENTS, BOOKS -> Map.of(table.wireName(), UnaryOperator.identity());
             };
             for (Map.Entry<String, UnaryOperator<String>> view : ofTable.entrySet()) {
@@ -124,6 +140,11 @@ final class QuerySandbox implements AutoCloseable {
                             : HistorySql.rows(table, history.files(table.wireName()));
                     define(view.getKey(), view.getValue().apply(rows));
                 }
+            }
+        }
+        for (String name : redacted ? List.<String>of() : SignalViews.names(sql)) {
+            if (!name.equals(SignalViews.TABLE)) {
+                define(name, HistorySql.withSignalIds(SignalViews.rows(history, name)));
             }
         }
         if (all || words.contains(HistorySql.BARS)) {
@@ -158,13 +179,14 @@ final class QuerySandbox implements AutoCloseable {
 
     private void lock(Statement statement, List<String> writable) throws SQLException {
         List<String> tables = history.tableFolders().stream()
+                .filter(folder -> !(redacted && folder.endsWith(SignalViews.TABLE)))
                 .map(folder -> folder.toAbsolutePath().toString())
                 .toList();
         statement.execute("SET allowed_directories = " + HistorySql.list(tables));
         if (!writable.isEmpty()) {
             statement.execute("SET allowed_paths = " + HistorySql.list(writable));
         }
-        statement.execute("SET temp_directory = ''");
+
         statement.execute("SET enable_external_access = false");
         statement.execute("SET lock_configuration = true");
     }

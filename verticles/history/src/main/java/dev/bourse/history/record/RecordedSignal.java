@@ -1,11 +1,14 @@
 package dev.bourse.history.record;
 
+import dev.bourse.history.table.HistorySql;
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalPrice;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /** Reads the rows that {@link BatchRows} has written for signals. */
@@ -64,6 +67,15 @@ public final class RecordedSignal {
         Signal.BUILT_IN_NEUTRAL.forEach(
                 (engine, name) -> any.add("(engine = '" + engine + "' AND class = '" + name + "')"));
         return any.toString();
+    }
+
+    /** The SQL for the column {@code inputs}, in which other versions keep only the price and the neutral marker. */
+    public static String redactedInputs(Set<Signal.Source> published) {
+        StringJoiner shown = new StringJoiner(" OR ").add("false");
+        published.forEach(source -> shown.add("(engine = %s AND version = %s)"
+                .formatted(HistorySql.quoted(source.engine()), HistorySql.quoted(source.version()))));
+        return "if(%s, inputs, trim(regexp_extract(inputs, '(^| )%s=\\S+') || regexp_extract(inputs, ' ?%s')))"
+                .formatted(shown, SignalPrice.INPUT, NEUTRAL);
     }
 
     /** The signal. */

@@ -181,7 +181,8 @@ public final class HistorySql {
         return table.columns().stream().map(HistoryTable.Column::name).collect(Collectors.joining(", "));
     }
 
-    private static String empty(HistoryTable table, boolean fine) {
+    /** Selects the columns of a table, without rows. */
+    public static String empty(HistoryTable table, boolean fine) {
         return "SELECT NULL::DATE AS day, NULL::TIMESTAMP AS time, "
                 + table.columns().stream()
                         .map(column -> "NULL::" + column.type(fine) + " AS " + column.name())

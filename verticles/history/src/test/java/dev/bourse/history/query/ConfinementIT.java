@@ -12,6 +12,7 @@ import dev.bourse.history.storage.HistoryImport;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import io.vertx.core.json.JsonObject;
@@ -46,8 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The process for the queries of users")
 class ConfinementIT {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(5), 64, 1, 100);
-    private static final User EVE = new User("eve", false);
-    private static final User BOB = new User("bob", false);
+    private static final User EVE = new User("eve", false, FormulaFilter.SHOW_ALL);
+    private static final User BOB = new User("bob", false, FormulaFilter.SHOW_ALL);
 
     @TempDir
     private Path folder;
@@ -124,7 +125,8 @@ class ConfinementIT {
                 new QueryProcess(history(), 0, command -> command.subList(command.indexOf("--") + 1, command.size()))) {
             assertThatThrownBy(() -> process.query(EVE, "SELECT 1", LIMITS))
                     .hasMessageStartingWith("Only operators can run queries");
-            assertThat(rows(process, new User("operator", true), "SELECT 1")).isEqualTo("[[1]]");
+            assertThat(rows(process, new User("operator", true, FormulaFilter.SHOW_ALL), "SELECT 1"))
+                    .isEqualTo("[[1]]");
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.bourse.web.bridge;
 
+import dev.bourse.platform.cluster.PublishedEngines;
 import dev.bourse.platform.http.ConnectionGuard;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.limit.Connections;
 import dev.bourse.platform.http.limit.Party;
@@ -15,6 +17,7 @@ import io.vertx.ext.web.handler.sockjs.SockJSSocket;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +40,7 @@ public final class Bridge {
             Pattern.compile("frames\\.[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
 
     private final BrowserClients clients;
+    private final PublishedEngines published;
     private final Limits limits;
     private final Clock clock;
     private final WebMetrics metrics;
@@ -53,8 +57,9 @@ public final class Bridge {
      */
     public record Limits(int sockets, int connectionsOfAddress, int messages) {}
 
-    public Bridge(BrowserClients clients, Limits limits, Clock clock, Telemetry telemetry) {
+    public Bridge(BrowserClients clients, PublishedEngines published, Limits limits, Clock clock, Telemetry telemetry) {
         this.clients = clients;
+        this.published = published;
         this.limits = limits;
         this.clock = clock;
         this.metrics = new WebMetrics(telemetry, open::get);
@@ -68,10 +73,8 @@ public final class Bridge {
     /** Accepts a session of SockJS. It counts like a WebSocket, because one connection can open any number of them. */
     public void accept(SockJSSocket socket) {
         RoutingContext opening = socket.routingContext();
-        BrowserConnection browser = connect(
-                new SockJsTransport(socket),
-                ConnectionGuard.of(opening),
-                opening.request().canUpgradeToWebSocket());
+        BrowserConnection browser =
+                connect(new SockJsTransport(socket), opening, opening.request().canUpgradeToWebSocket());
         socket.handler(data -> browser.receive(data.toString()));
         socket.exceptionHandler(browser::failed);
         socket.closeHandler(gone -> browser.closed());
@@ -82,10 +85,8 @@ public final class Bridge {
         HttpServerRequest request = context.request();
         Requests.checkHandshake(request);
         request.toWebSocket().onSuccess(socket -> {
-            BrowserConnection browser = connect(
-                    new WebSocketTransport(socket, request.connection()),
-                    ConnectionGuard.of(context),
-                    /* upgraded= */ true);
+            BrowserConnection browser =
+                    connect(new WebSocketTransport(socket, request.connection()), context, /* upgraded= */ true);
             socket.textMessageHandler(browser::receive);
             socket.binaryMessageHandler(data -> browser.receive(data.toString()));
             socket.exceptionHandler(browser::failed);
@@ -94,13 +95,14 @@ public final class Bridge {
     }
 
     /** @param upgraded whether the connection carries nothing but this socket */
-    private BrowserConnection connect(Transport transport, ConnectionGuard.Guarded connection, boolean upgraded) {
+    private BrowserConnection connect(Transport transport, RoutingContext handshake, boolean upgraded) {
+        ConnectionGuard.Guarded connection = ConnectionGuard.of(handshake);
         BridgeSocket socket = new BridgeSocket(transport, limits.messages(), metrics, clock);
         if (upgraded) {
             connection.upgraded();
         }
         open.incrementAndGet();
-        return new BrowserConnection(socket, Party.of(connection.client()), () -> {
+        return new BrowserConnection(socket, Party.of(connection.client()), published.forStream(handshake), () -> {
             socket.close();
             if (upgraded) {
                 connection.abort();
@@ -118,10 +120,10 @@ public final class Bridge {
 
         private final Runnable evict;
 
-        BrowserConnection(BridgeSocket socket, Party party, Runnable evict) {
+        BrowserConnection(BridgeSocket socket, Party party, Supplier<FormulaFilter> formulas, Runnable evict) {
             this.socket = socket;
             this.evict = evict;
-            this.client = clients.connect(socket, party, clock.monotonicMillis());
+            this.client = clients.connect(socket, party, formulas, clock.monotonicMillis());
             places.put(evict, party);
         }
 

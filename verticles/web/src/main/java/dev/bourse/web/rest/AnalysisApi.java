@@ -8,6 +8,7 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.cluster.PublishedEngines;
 import dev.bourse.platform.http.AccessGuard;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.ConnectionGuard;
@@ -59,6 +60,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +120,7 @@ public final class AnalysisApi {
     private final OwnerQueries owners;
     private final HistoryQueries history;
     private final NewsService news;
+    private final PublishedEngines published;
     private final Supplier<Optional<Simulation>> simulation;
 
     /** Checks conditions for a caller, whose share of the work its scans use. */
@@ -134,7 +137,9 @@ public final class AnalysisApi {
             OwnerQueries owners,
             HistoryQueries history,
             NewsService news,
-            Supplier<Optional<Simulation>> simulation) {
+            Supplier<Optional<Simulation>> simulation,
+            PublishedEngines published) {
+        this.published = published;
         this.market = market;
         this.signals = signals;
         this.sortedRowsCache = sortedRowsCache;
@@ -187,13 +192,14 @@ public final class AnalysisApi {
             router.post(ChatService.PREFIX + "/*")
                     .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             guard(router, contract, access);
-            router.get(PREFIX + "/stream").handler(access).handler(stream.start(vertx, contract));
+            router.get(PREFIX + "/stream").handler(access).handler(stream.start(vertx, contract, published));
             Checks paced = paced(vertx, checks, clock);
             ContractRouter.Service checking = (operation, context) -> new Operations(contract)
                     .put(operation, answering(request -> check(paced, request, partyOf(context))))
                     .answer(operation, context);
             router.route()
-                    .subRouter(ContractRouter.create(vertx, contract, shared(operations, checking, maxQueries, clock)));
+                    .subRouter(ContractRouter.create(
+                            vertx, contract, redacting(shared(operations, checking, maxQueries, clock))));
             return router;
         });
     }
@@ -209,6 +215,12 @@ public final class AnalysisApi {
                 access.handle(context);
             }
         });
+    }
+
+    private ContractRouter.Service redacting(ContractRouter.Service service) {
+        return (operation, context) -> AccessGuard.seesFormulas(context)
+                ? service.answer(operation, context)
+                : service.answer(operation, context).compose(published::redact);
     }
 
     /** An address that asks for too much waits. A refusal could hit the same alerts of a gateway in every round. */
@@ -311,6 +323,10 @@ public final class AnalysisApi {
                 .map(engines -> new Api.EngineIds()
                         .engines(
                                 engines.stream().map(Api.AnalysisEngine::engine).toList())
+                        .published(new JsonObject(engines.stream()
+                                .filter(Api.AnalysisEngine::publishFormula)
+                                .collect(Collectors.<Api.AnalysisEngine, String, Object>toMap(
+                                        Api.AnalysisEngine::engine, Api.AnalysisEngine::version))))
                         .json());
     }
 

@@ -1,11 +1,13 @@
 package dev.bourse.web.stream;
 
 import dev.bourse.market.instrument.SymbolPattern;
+import dev.bourse.platform.cluster.PublishedEngines;
 import dev.bourse.platform.flow.ClientConnection;
 import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +92,7 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
     }
 
     /** Starts the rounds of states, and returns the handler of new connections. */
-    public Handler<RoutingContext> start(Vertx vertx, Contract contract) {
+    public Handler<RoutingContext> start(Vertx vertx, Contract contract, PublishedEngines published) {
         SocketServer<Client> sockets = new SocketServer<>(
                 "web",
                 contract,
@@ -118,14 +121,14 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
             Party party = Party.of(ConnectionGuard.of(context).client());
             sockets.accept(context, party, connection -> {
                 rounds.wake();
-                return open(connection, party);
+                return open(connection, party, published.forStream(context));
             });
         };
     }
 
     /** A client may send all of its subscriptions at once. */
-    private Client open(ClientConnection connection, Party party) {
-        Subscriber subscriber = new Subscriber(connection, market, signals, missed::add);
+    private Client open(ClientConnection connection, Party party, Supplier<FormulaFilter> formulas) {
+        Subscriber subscriber = new Subscriber(connection, market, signals, formulas, missed::add);
         subscribers.put(subscriber, party);
         return new Client(
                 subscriber,
@@ -228,7 +231,7 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
 
     @Override
     public void check(Client client, long nowMillis) {
-        // The analysis is public, so no session can end.
+        // AccessGuard closes the connection when its session ends.
     }
 
     @Override

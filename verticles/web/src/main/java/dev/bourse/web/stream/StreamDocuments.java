@@ -6,6 +6,7 @@ import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateJson;
 import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.http.SignalDocument;
 import dev.bourse.web.market.NewestState;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ final class StreamDocuments {
     private final Map<StateLayout, List<StateColumns.Column>> columns = new HashMap<>();
     private final Map<Integer, String> states = new HashMap<>();
     private final IdentityHashMap<Signal, String> signals = new IdentityHashMap<>();
+    private final IdentityHashMap<Signal, String> redacted = new IdentityHashMap<>();
     private final Map<RetainedSignals.Stored, SignalBatch> batches = new HashMap<>();
 
     String state(Instrument instrument, NewestState state) {
@@ -35,9 +37,12 @@ final class StreamDocuments {
     }
 
     /** The shared document of a signal, extended by one client's cursor. */
-    String signal(Signal signal, SignalCursor cursor) {
-        String shared = signals.computeIfAbsent(
-                signal, absent -> SignalDocument.of(signal).json().encode());
+    String signal(Signal signal, SignalCursor cursor, FormulaFilter formulas) {
+        String shared = (formulas.hides(signal.source()) ? redacted : signals)
+                .computeIfAbsent(
+                        signal,
+                        absent ->
+                                formulas.apply(SignalDocument.of(signal).json()).encode());
         return shared.substring(0, shared.length() - 1) + ",\"cursor\":\"" + cursor + "\"}";
     }
 }

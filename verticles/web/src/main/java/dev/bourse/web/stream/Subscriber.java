@@ -5,6 +5,7 @@ import dev.bourse.market.instrument.SymbolPattern;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.flow.ClientConnection;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ final class Subscriber {
     private final ClientConnection connection;
     private final MarketView market;
     private final RetainedSignals signals;
+    private final Supplier<FormulaFilter> formulas;
     private final LongConsumer missed;
     private final Map<Channel, PatternSet> patterns = new EnumMap<>(Channel.class);
     /** The instruments whose states it subscribes to. The first one has waited longest for its turn. */
@@ -63,7 +66,13 @@ final class Subscriber {
 
     private record Followed(int instrument, long sentVersion) {}
 
-    Subscriber(ClientConnection connection, MarketView market, RetainedSignals signals, LongConsumer missed) {
+    Subscriber(
+            ClientConnection connection,
+            MarketView market,
+            RetainedSignals signals,
+            Supplier<FormulaFilter> formulas,
+            LongConsumer missed) {
+        this.formulas = formulas;
         this.missed = missed;
         this.connection = connection;
         this.market = market;
@@ -144,7 +153,7 @@ final class Subscriber {
                 position.advance(batch, index);
                 cursorUnsent = !wants(signal);
                 if (!cursorUnsent) {
-                    add(Channel.SIGNALS, items, documents.signal(signal, position));
+                    add(Channel.SIGNALS, items, documents.signal(signal, position, formulas.get()));
                 }
                 if (items.isEmpty() && connection.isFull()) {
                     behind = true;

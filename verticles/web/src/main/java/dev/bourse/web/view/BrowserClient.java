@@ -1,8 +1,10 @@
 package dev.bourse.web.view;
 
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.SignalRing;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class BrowserClient {
     final FrameSink sink;
     final Party party;
+    final Supplier<FormulaFilter> formulas;
     final FrameThrottle throttle;
     final long connectedMillis;
 
@@ -37,9 +40,10 @@ public final class BrowserClient {
     /** The number of signals that the next frame may have, besides those of the client's charts. */
     int signalAllowance;
 
-    BrowserClient(FrameSink sink, Party party, long nowMillis) {
+    BrowserClient(FrameSink sink, Party party, Supplier<FormulaFilter> formulas, long nowMillis) {
         this.sink = sink;
         this.party = party;
+        this.formulas = formulas;
         this.throttle = new FrameThrottle();
         this.connectedMillis = nowMillis;
     }

@@ -6,12 +6,14 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
 import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.MarketSummary;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.SignalRanking;
 import dev.bourse.web.scan.Scan;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -28,8 +30,8 @@ final class FramePartCache {
     private final MarketView market;
     private final SignalLog log;
     private final JsonWriter out = new JsonWriter();
-    private final byte[][] signals = new byte[2 * SignalLog.CAPACITY][];
-    private final long[] signalNumbers = new long[2 * SignalLog.CAPACITY];
+    private final byte[][] signals = new byte[4 * SignalLog.CAPACITY][];
+    private final long[] signalNumbers = new long[4 * SignalLog.CAPACITY];
     private final Map<Chart, ChartChange> chartChanges = new WeakHashMap<>();
     private final Map<Scan, EncodedScan> scans = new WeakHashMap<>();
     private long instrumentsVersion = -1;
@@ -38,7 +40,7 @@ final class FramePartCache {
     private byte @Nullable [] summary;
     private long summaryVersion;
     private long summaryMillis;
-    private byte[] strongest = {};
+    private final Map<FormulaFilter, byte[]> strongest = new HashMap<>();
     private long rankingVersion = -1;
     private long tradesBefore;
     private long tradesPerSecond;
@@ -93,13 +95,15 @@ final class FramePartCache {
         return rows[slot];
     }
 
-    /** A signal of one of the log's two rings. */
-    byte[] signal(boolean neutral, long number) {
-        int index = (int) (number % SignalLog.CAPACITY) + (neutral ? SignalLog.CAPACITY : 0);
+    /** A signal of one of the log's two rings, with or without its reason. */
+    byte[] signal(boolean neutral, long number, FormulaFilter formulas) {
+        Signal signal = log.ring(neutral).get(number);
+        int variant = (neutral ? 1 : 0) + (formulas.hides(signal.source()) ? 2 : 0);
+        int index = (int) (number % SignalLog.CAPACITY) + variant * SignalLog.CAPACITY;
         if (signals[index] == null || signalNumbers[index] != number) {
             signalNumbers[index] = number;
             out.clear();
-            signals[index] = write(log.ring(neutral).get(number)).copy();
+            signals[index] = write(signal, formulas).copy();
         }
         return signals[index];
     }
@@ -137,26 +141,29 @@ final class FramePartCache {
         return summary;
     }
 
-    byte[] strongest() {
+    byte[] strongest(FormulaFilter formulas) {
         if (rankingVersion != log.ranking().version()) {
             rankingVersion = log.ranking().version();
+            strongest.clear();
+        }
+        return strongest.computeIfAbsent(formulas, absent -> {
             out.clear().begin('[');
             for (SignalRanking.Row row : log.ranking().rows()) {
                 out.begin('[');
-                write(row.signal()).number(row.change()).begin('[');
+                write(row.signal(), formulas).number(row.change()).begin('[');
                 row.engines().forEach(out::string);
                 out.end(']').string(row.headline().orElse(null)).end(']');
             }
-            strongest = out.end(']').copy();
-        }
-        return strongest;
+            return out.end(']').copy();
+        });
     }
 
-    private JsonWriter write(Signal signal) {
+    private JsonWriter write(Signal signal, FormulaFilter formulas) {
         out.begin('[').number(signal.cause().sequence());
         out.number(signal.cause().time()).string(signal.symbol());
         out.string(signal.source().engine()).string(signal.source().version());
-        out.string(signal.signalClass()).string(SignalReason.of(signal));
+        out.string(signal.signalClass())
+                .string(formulas.hides(signal.source()) ? FormulaFilter.HIDDEN : SignalReason.of(signal));
         Signal.@Nullable Input price = SignalPrice.of(signal);
         out.number(price == null ? StateField.ABSENT : price.value()).number(price == null ? 0 : price.decimals());
         if (signal.neutral()) {

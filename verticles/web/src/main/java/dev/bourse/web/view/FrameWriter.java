@@ -81,7 +81,7 @@ final class FrameWriter {
         }
         if (view.strongest() && client.rankingVersion != log.ranking().version()) {
             client.rankingVersion = log.ranking().version();
-            out.field("strongest").encoded(parts.strongest());
+            out.field("strongest").encoded(parts.strongest(client.formulas.get()));
         }
         if (view.summary() && client.summaryVersion != parts.summaryVersion()) {
             client.summaryVersion = parts.summaryVersion();
@@ -196,11 +196,11 @@ final class FrameWriter {
         out.field("signals").begin('[');
         long charted = client.findCharted(signals, oldest, newest);
         for (; charted < newest && count < MAX_SIGNALS; count++) {
-            out.encoded(parts.signal(neutral, charted));
+            out.encoded(parts.signal(neutral, charted, client.formulas.get()));
             charted = client.findCharted(signals, charted + 1, newest);
         }
         for (long number = newest; number < next; number++) {
-            out.encoded(parts.signal(neutral, number));
+            out.encoded(parts.signal(neutral, number, client.formulas.get()));
         }
         out.end(']');
         long skipped = newest - client.signalNumber - count;

@@ -7,6 +7,7 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.flow.ClientConnection;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.market.InstrumentTable;
@@ -27,7 +28,8 @@ class SubscriberTest implements ClientConnection {
     private final SignalLog log = new SignalLog();
     private final ConflatingBuffer updates = new ConflatingBuffer();
     private final RetainedSignals signals = RetainedSignalsTest.loaded(4_000_000, 0);
-    private final Subscriber subscriber = new Subscriber(this, market, signals, missed -> {});
+    private final Subscriber subscriber =
+            new Subscriber(this, market, signals, () -> FormulaFilter.SHOW_ALL, missed -> {});
     private String cursor = "";
     private long batches;
     private final List<String> received = new ArrayList<>();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.message.Signal;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.InstrumentTable;
@@ -207,7 +208,7 @@ class BrowserClientsTest extends ClientsFixture {
 
     @Test
     void aClientWithoutAViewIsDisconnected() {
-        BrowserClient client = clients.connect(new RecordingSink(), party, 0);
+        BrowserClient client = clients.connect(new RecordingSink(), party, () -> FormulaFilter.SHOW_ALL, 0);
         tickAt(29_999);
         assertThat(sink(client).closed).isEmpty();
         tickAt(30_000);

@@ -2,6 +2,7 @@ package dev.bourse.web.view;
 
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.http.FormulaFilter;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.StateBatches;
@@ -50,7 +51,7 @@ abstract class ClientsFixture {
     }
 
     BrowserClient connect(PageView view) {
-        BrowserClient client = clients.connect(new RecordingSink(), party, now);
+        BrowserClient client = clients.connect(new RecordingSink(), party, () -> FormulaFilter.SHOW_ALL, now);
         clients.view(client, view, now);
         return client;
     }

@@ -5,6 +5,7 @@ import dev.bourse.gateway.json.EventDocuments;
 import dev.bourse.gateway.model.EventCursor;
 import dev.bourse.gateway.trading.EventStreams.EventSink;
 import dev.bourse.gateway.trading.TradingSession;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.socket.WebSocketConnection;
@@ -19,19 +20,25 @@ public final class Client implements EventSink {
 
     private final WebSocketConnection connection;
     private final TradingSession session;
+    private final AccessPolicy.Mode mode;
     private final long openedMillis;
     private long expiresMillis;
     private long receivedMillis;
 
-    Client(WebSocketConnection connection, TradingSession session, long nowMillis) {
+    Client(WebSocketConnection connection, TradingSession session, AccessPolicy.Mode mode, long nowMillis) {
         this.connection = connection;
         this.session = session;
+        this.mode = mode;
         this.openedMillis = nowMillis;
         connection.onRead(session::sendEvents);
     }
 
     TradingSession session() {
         return session;
+    }
+
+    AccessPolicy.Mode mode() {
+        return mode;
     }
 
     Address address() {

@@ -12,6 +12,7 @@ import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.trading.TradingSession;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -58,8 +59,9 @@ public final class Sockets implements SocketServer.Service<Client> {
     }
 
     /** Creates the client of a new connection. */
-    public Client open(WebSocketConnection connection, Address address) {
-        return new Client(connection, new TradingSession(address, exchange, events, clock), clock.monotonicMillis());
+    public Client open(WebSocketConnection connection, Address address, AccessPolicy.Mode mode) {
+        return new Client(
+                connection, new TradingSession(address, exchange, events, clock), mode, clock.monotonicMillis());
     }
 
     @Override
@@ -195,6 +197,7 @@ public final class Sockets implements SocketServer.Service<Client> {
                         message.get("parameters").fields(),
                         message.get("body").fields(),
                         client.session().connectionId(),
-                        message.get("code").text(64, "")));
+                        message.get("code").text(64, "")),
+                client.mode());
     }
 }
