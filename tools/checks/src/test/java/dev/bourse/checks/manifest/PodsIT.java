@@ -54,13 +54,17 @@ class PodsIT {
         as $OPERATOR "$API/reports/trades?format=json" | jq -c '[.rows[].account]'
         """;
 
-    private static final String IMPORT_AND_DEPLOY = """
+    private static final String IMPORT = """
         printf 'date,symbol,open,high,low,close,volume\\n' > days.csv
         printf '2026-02-%s,ACME,100,101,99,99.75,1000\\n' 25 26 27 >> days.csv
         BOURSE_HEAP=512m bourse history import days.csv --folder=/data/history --calendar=$BOURSE_CALENDAR
+            """;
+
+    /** The CLI validates the engine, so it runs in a pod that has Python. */
+    private static final String DEPLOY = """
         printf 'INPUTS = ["last"]\\nCLASSES = ["LOW", "HIGH"]\\nRESTING = "LOW"\\n' > mine.py
         echo 'def classify(state): return "HIGH"' >> mine.py
-        BOURSE_REDIS_URL=$DEFAULT_USER bourse engine put mine mine.py
+        BOURSE_REDIS_URL=$DEFAULT_USER /program/bourse/bin/bourse engine put mine mine.py
         """;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -110,9 +114,9 @@ class PodsIT {
         try (OverlayCluster cluster = cluster(documents)) {
             cluster.apply();
             cluster.startPods();
+            cluster.exec("bourse-history-0", IMPORT);
             cluster.exec(
-                    "bourse-history-0",
-                    "DEFAULT_USER=" + secret(documents, "redis", "default") + "\n" + IMPORT_AND_DEPLOY);
+                    "bourse-classification-0", "DEFAULT_USER=" + secret(documents, "redis", "default") + "\n" + DEPLOY);
             awaitAnswer(
                     "http://" + cluster.address("bourse-admin-0") + ":9080/metrics",
                     "bourse_gateway_database_connected");
