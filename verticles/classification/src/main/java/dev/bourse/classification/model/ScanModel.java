@@ -11,7 +11,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,10 +29,15 @@ public final class ScanModel implements Model {
     public static final String NO_MATCH = "NO_MATCH";
 
     public static final List<String> CLASSES = List.of(NO_MATCH, "MATCH");
+    /** The longest {@link #formula}. */
+    public static final int MAX_STORED_LENGTH = Expression.MAX_LENGTH + 64;
+
+    private static final Pattern SALT = Pattern.compile("\n#salt [0-9a-f-]{36}\\z");
     private static final long FULL_STRENGTH = 10_000;
     private static final int INPUTS_IN_REASON = 5;
 
     private final String text;
+    private final String salt;
     private final Expression expression;
     private final List<String> inputs;
     private final Supplier<CompanyIndex> companies;
@@ -39,7 +47,8 @@ public final class ScanModel implements Model {
      * @throws IllegalArgumentException if the scan is invalid or cannot be an engine, with the position and the reason
      */
     public ScanModel(String scan, Supplier<CompanyIndex> companies) {
-        this.text = scan.strip().replaceAll("\\s", " ");
+        this.salt = saltOf(scan);
+        this.text = scan.substring(0, scan.length() - salt.length()).strip().replaceAll("\\s", " ");
         this.companies = companies;
         if (text.length() > Expression.MAX_LENGTH) {
             throw new IllegalArgumentException(
@@ -69,9 +78,25 @@ public final class ScanModel implements Model {
         return expression;
     }
 
-    /** The expression with normalized whitespace. */
+    /** The expression with normalized whitespace, followed by a line with the salt if it has one. */
     public String formula() {
-        return text;
+        return text + salt;
+    }
+
+    /**
+     * Adds a salt, because the version is public, and an unsalted checksum would let users find a formula by brute
+     * force. An engine keeps its salt, so that the same expression keeps its version and scorecard.
+     *
+     * @param deployed the engine's current {@link #formula}, or an empty string
+     */
+    public ScanModel salted(String deployed, UUID random) {
+        String kept = saltOf(deployed);
+        return new ScanModel(text + (kept.isEmpty() && !deployed.equals(text) ? "\n#salt " + random : kept), companies);
+    }
+
+    private static String saltOf(String formula) {
+        Matcher found = SALT.matcher(formula);
+        return found.find() ? found.group() : "";
     }
 
     /** The stored form of a formula. Its header makes it load as a scan, whatever follows. */
@@ -81,7 +106,7 @@ public final class ScanModel implements Model {
 
     /** The start of the checksum, so that an edited scan gets its own scorecard. */
     public String version() {
-        return sha256(text).substring(0, 8);
+        return sha256(formula()).substring(0, 8);
     }
 
     /** The payload's checksum in hex. */

@@ -145,7 +145,8 @@ public final class EngineCommand implements Runnable {
     private void storeScan(String id, ScanModel scan, boolean publishFormula) {
         EngineLoader.fromClassPath().requireUnused(id);
         try (Connection connection = connect()) {
-            printStored(join(connection.registry().put(id, scan, Clock.SYSTEM.millis(), publishFormula))
+            ScanModel salted = join(connection.registry().salted(id, scan));
+            printStored(join(connection.registry().put(id, salted, Clock.SYSTEM.millis(), publishFormula))
                     .current());
         }
     }

@@ -223,6 +223,12 @@ public final class EngineRegistry {
         return entries;
     }
 
+    /** Returns a scan as it is stored under this ID, see {@link ScanModel#salted}. */
+    Future<ScanModel> salted(String id, ScanModel scan) {
+        return find(id).compose(stored -> formula(stored.effective().map(RegistryEntry::current)))
+                .map(deployed -> scan.salted(deployed, UUID.randomUUID()));
+    }
+
     /** Stores a scan as the new version of any kind of engine. */
     Future<RegistryEntry> put(String id, ScanModel scan, long time, boolean publishFormula) {
         Buffer payload = Buffer.buffer(ScanModel.payload(scan.formula()));

@@ -47,7 +47,8 @@ public record ScanDeployments(
             scan.expression().requireSectors(companies.get());
             new ModelEvaluator(id, scan, () -> Universe.EMPTY, TradingCalendar.of(TradingCalendar.CONTINUOUS))
                     .require(layout);
-            return registry.list().compose(entries -> store(request, scan, entries.get(id)));
+            return registry.salted(id, scan)
+                    .compose(salted -> registry.list().compose(entries -> store(request, salted, entries.get(id))));
         } catch (IllegalArgumentException invalid) {
             return reject("scan", String.valueOf(invalid.getMessage()));
         }

@@ -2,7 +2,6 @@ package dev.bourse.classification.registry;
 
 import dev.bourse.classification.model.ScanModel;
 import dev.bourse.classification.partition.EngineVersion;
-import dev.bourse.market.formula.Expression;
 import dev.bourse.platform.redis.merge.StampedValues;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -57,7 +56,7 @@ record StoredScan(String id, String formula, String previous, String replaces, l
     }
 
     private static String formula(JsonObject json, String field) {
-        if (json.getValue(field) instanceof String text && text.length() <= Expression.MAX_LENGTH) {
+        if (json.getValue(field) instanceof String text && text.length() <= ScanModel.MAX_STORED_LENGTH) {
             return text;
         }
         throw new IllegalArgumentException(field + " is not a formula");

@@ -303,6 +303,22 @@ class RedisRefillIT {
         }
     }
 
+    @Test
+    void aScansVersionCannotBeComputedFromItsFormulaButSurvivesARedeployment() {
+        try (Host host = new Host("one")) {
+            host.awaitAlerts(0);
+            String first = host.deploy("a", "last > 1", false).version();
+
+            assertThat(List.of(
+                            first,
+                            scan("last > 1").version(),
+                            host.deploy("b", "last > 1", false).version(),
+                            host.deploy("a", "last > 2", false).version()))
+                    .doesNotHaveDuplicates();
+            assertThat(host.deploy("a", "last > 1", true).version()).isEqualTo(first);
+        }
+    }
+
     private void changeAnEngine(Host host, Map<String, String> expected) {
         String id = pick(List.of("a", "b"));
         String formula = "last > " + random.nextInt(3);
@@ -323,7 +339,8 @@ class RedisRefillIT {
             default -> {
                 assertThat(host.deploy(id, formula, publish).field()).isEqualTo(engines.containsKey(id) ? "id" : "");
                 if (!engines.containsKey(id)) {
-                    expected.put(id, ScanModel.sha256(formula) + publish);
+                    String stored = registry.salted(id, scan(formula)).await().formula();
+                    expected.put(id, ScanModel.sha256(stored) + publish);
                 }
             }
         }
