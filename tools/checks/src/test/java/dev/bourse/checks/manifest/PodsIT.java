@@ -58,7 +58,7 @@ class PodsIT {
         printf 'date,symbol,open,high,low,close,volume\\n' > days.csv
         printf '2026-02-%s,ACME,100,101,99,99.75,1000\\n' 25 26 27 >> days.csv
         BOURSE_HEAP=512m bourse history import days.csv --folder=/data/history --calendar=$BOURSE_CALENDAR
-            """;
+        """;
 
     /** The CLI validates the engine, so it runs in a pod that has Python. */
     private static final String DEPLOY = """
