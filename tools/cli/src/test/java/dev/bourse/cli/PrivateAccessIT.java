@@ -260,9 +260,11 @@ class PrivateAccessIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "PYTHONPATH=python/src:python/tests python3 -B -m unittest private_service",
-        "sh ../webroot/build/maven.sh compile-tests && node typescript/target/test/test/private-service.js"})
+    @ValueSource(
+            strings = {
+                "PYTHONPATH=python/src:python/tests python3 -B -m unittest private_service",
+                "sh ../webroot/build/maven.sh compile-tests && node typescript/target/test/test/private-service.js"
+            })
     void aClientReadsSignalsUntilItIsRevoked(String script) throws Exception {
         operator.post("engines", "{'id':'listed','scan':'last > 1'}");
         await().pollInterval(Polling.SLOW).until(() -> {
@@ -271,7 +273,11 @@ class PrivateAccessIT {
         });
 
         Command.Result result = Command.run(
-                environment(), "sh", "-c", "cd \"$0/clients\" && " + script, Command.ROOT.toAbsolutePath().toString());
+                environment(),
+                "sh",
+                "-c",
+                "cd \"$0/clients\" && " + script,
+                Command.ROOT.toAbsolutePath().toString());
 
         assertThat(result.code()).as("%s", result).isZero();
     }

@@ -52,7 +52,7 @@ class SignalBackupIT {
     private Path folder;
 
     private int minutes;
-private String earlyCursor = "";
+    private String earlyCursor = "";
 
     private record Results(List<JsonObject> states, List<JsonObject> signals, String history) {}
 
@@ -118,7 +118,7 @@ private String earlyCursor = "";
             send(minutes++);
         }
         earlyCursor = api.get("analysis/signals?after=latest").getString("cursor");
-FutureTask<String> backup = new FutureTask<>(() -> shell("./bourse backup backups " + options));
+        FutureTask<String> backup = new FutureTask<>(() -> shell("./bourse backup backups " + options));
         Thread.ofPlatform().start(backup);
         await().pollInterval(Duration.ofMillis(100)).until(() -> {
             send(minutes++);
@@ -147,7 +147,8 @@ FutureTask<String> backup = new FutureTask<>(() -> shell("./bourse backup backup
         assertThat(restored.send("GET", "analysis/signals?after=" + lostCursor, "")
                         .body())
                 .contains("no-longer-kept");
-assertThat(restored.rows("analysis/signals?after=" + earlyCursor, "signals")).isNotEmpty();
+        assertThat(restored.rows("analysis/signals?after=" + earlyCursor, "signals"))
+                .isNotEmpty();
     }
 
     /** Waits until the history has all bars and signals, and nothing changes. */

@@ -90,7 +90,10 @@ public final class WebGroup implements Group {
                     port = server.port();
                     address = (options.tls().isPresent() ? "https://" : "http://")
                             + options.address().withPort(port) + "/";
-                    LOG.info("serving the web UI at {} with {} access", address, options.access().mode());
+                    LOG.info(
+                            "serving the web UI at {} with {} access",
+                            address,
+                            options.access().mode());
                 });
     }
 

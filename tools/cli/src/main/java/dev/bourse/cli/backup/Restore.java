@@ -249,9 +249,9 @@ final class Restore {
                 DatabaseOptions login =
                         Objects.requireNonNull(servers.database().get(dump.getKey()));
                 dump.getValue().load(login);
-if (dump.getKey().equals("gateway")) {
-DatabaseIdentity.markRestored(login);
-}
+                if (dump.getKey().equals("gateway")) {
+                    DatabaseIdentity.markRestored(login);
+                }
                 done(Store.DATABASE, dump.getValue().rows() + " rows of " + dump.getKey());
             }
         }

@@ -44,9 +44,9 @@ import picocli.CommandLine.Unmatched;
         })
 public final class RestoreCommand implements Callable<Integer> {
     /** A single server's backup can have a leftover exchange, which a signal cluster does not run. */
-private static final Set<Store> OF_EXCHANGE = Set.of(Store.EXCHANGE, Store.CHECKPOINTS);
+    private static final Set<Store> OF_EXCHANGE = Set.of(Store.EXCHANGE, Store.CHECKPOINTS);
 
-@Spec
+    @Spec
     private @Nullable CommandSpec spec;
 
     @Parameters(
@@ -126,7 +126,7 @@ private static final Set<Store> OF_EXCHANGE = Set.of(Store.EXCHANGE, Store.CHECK
         Optional<Backup> backup = isArchive ? Optional.empty() : Optional.of(Backup.open(folder));
         Set<Store> stores = stores(backup);
         Site site = site(backup);
-stores.removeIf(store -> site.cluster().isPresent() && OF_EXCHANGE.contains(store) && !only.contains(store));
+        stores.removeIf(store -> site.cluster().isPresent() && OF_EXCHANGE.contains(store) && !only.contains(store));
         if (backup.isPresent()) {
             backup.get().requireSupportedVersion();
         }

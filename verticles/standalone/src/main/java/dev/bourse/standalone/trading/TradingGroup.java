@@ -1,10 +1,9 @@
 package dev.bourse.standalone.trading;
 
-import dev.bourse.admin.AdminGroup;
-import dev.bourse.admin.GatewayEndpoint;
-
 import dev.bourse.adapter.data.ExchangeFeed;
 import dev.bourse.adapter.history.ExchangeTradeSource;
+import dev.bourse.admin.AdminGroup;
+import dev.bourse.admin.GatewayEndpoint;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.dialect.DialectGroup;
 import dev.bourse.exchange.ExchangeGroup;
@@ -71,7 +70,8 @@ public final class TradingGroup implements Group {
             MarketDataGroup.quiet(settings -> outputs(), new LocalGateway(gateway::ended, this::gatewayOrigin));
     private final Optional<LocalGateway> local =
             Optional.of(new LocalGateway(this::endedSessions, this::gatewayOrigin));
-    private final HistoryGroup history = new HistoryGroup(Optional.of(new ExchangeTradeSource(settings -> outputs())), local, this::analysedSimulation);
+    private final HistoryGroup history = new HistoryGroup(
+            Optional.of(new ExchangeTradeSource(settings -> outputs())), local, this::analysedSimulation);
     private final ReportingGroup reporting = new ReportingGroup(settings -> outputs(), local);
     private final Group services = new SimulatedServicesGroup(gateway::endpoint);
     private final ParticipantsGroup participants = new ParticipantsGroup(gateway);

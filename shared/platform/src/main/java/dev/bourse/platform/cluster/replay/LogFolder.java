@@ -59,7 +59,7 @@ public final class LogFolder {
                                 new StartFailure(key + ": is " + value + ", but the pipeline state in " + folder.get()
                                         + " was computed with " + stored + ". Use the original --" + key
                                         + ". To start over, stop all processes and delete that directory, or choose"
- + " another --log.folder")));
+                                        + " another --log.folder")));
     }
 
     /** Records a setting that an operator has changed at runtime. */

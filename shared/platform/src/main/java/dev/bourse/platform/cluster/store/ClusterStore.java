@@ -161,9 +161,9 @@ public final class ClusterStore {
         return Future.failedFuture(
                 new StartFailure("log.folder: '" + options.folder().orElseThrow()
                         + "' has restored pipeline state, but the cluster has started without it. Stop all members,"
- + " empty their directories, restore with --only=analysis on a member that holds data, and"
- + " set log.folders to the number of such members. To keep the cluster's state instead,"
- + " empty this directory"));
+                        + " empty their directories, restore with --only=analysis on a member that holds data, and"
+                        + " set log.folders to the number of such members. To keep the cluster's state instead,"
+                        + " empty this directory"));
     }
 
     /** The small maps. */
