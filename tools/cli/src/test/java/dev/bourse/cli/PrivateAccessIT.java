@@ -226,6 +226,10 @@ class PrivateAccessIT {
         assertThat(send("POST", service.page() + checks, body, sign(key, "POST", checks, ""))
                         .statusCode())
                 .isEqualTo(401);
+        String sql = "/v1/history/query";
+        assertThat(send("POST", service.page() + sql, "{}", sign(key, "POST", sql, "{}"))
+                        .body())
+                .contains("requires an access token");
         assertThat(get("/v1/alerts", sign(key, "GET", "/v1/alerts", ""))).isEqualTo(200);
     }
 

@@ -13,10 +13,14 @@ import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -112,12 +116,18 @@ class AdminGroupIT {
     }
 
     @Test
-    void aLocalServiceRejectsForwardedRequests() {
+    void aLocalServiceRejectsForwardedRequests() throws IOException {
         start("");
 
         assertThat(send("GET", "time", "", "Accept", "*/*").statusCode()).isEqualTo(200);
         for (String header : List.of("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Real-IP", "Via")) {
             assertThat(send("GET", "time", "", header, "127.0.0.1").body()).contains("http.access");
+        }
+        URI url = URI.create(admin.local().origin().get().orElseThrow().text());
+        try (Socket proxy = new Socket(InetAddress.getLoopbackAddress(), url.getPort())) {
+            proxy.getOutputStream()
+                    .write("GET /v1/time HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            assertThat(proxy.getInputStream().readNBytes(12)).asString().endsWith("403");
         }
         for (AccessPolicy.Mode claimed : AccessPolicy.Mode.values()) {
             assertThat(send("GET", "time", "", "X-Forwarded-For", "192.0.2.1", AccessPolicy.HEADER, claimed.name())

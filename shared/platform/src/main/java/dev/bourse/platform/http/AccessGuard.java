@@ -17,6 +17,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.HashMap;
@@ -164,6 +165,11 @@ public final class AccessGuard implements Handler<RoutingContext> {
 
     private Future<Api.Caller> verifySignature(RoutingContext context) {
         HttpServerRequest request = context.request();
+        if (request.method().equals(HttpMethod.POST) && !context.body().available() && !request.isEnded()) {
+            // The signature covers the body, which such a route reads only for users with a session.
+            return Future.failedFuture(Problem.of(ErrorCode.NOT_AUTHENTICATED, "This endpoint requires an access token")
+                    .field("Authorization"));
+        }
         Buffer body = context.body().buffer();
         MultiMap headers = GatewayClient.onBehalfOf(ConnectionGuard.of(context).client());
         SIGNATURE.forEach(name -> headers.add(name, request.headers().getAll(name)));

@@ -7,6 +7,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Predicate;
@@ -83,9 +84,10 @@ public record AccessPolicy(Mode mode, boolean isExchange) implements Handler<Rou
         return context.get(KEY, Mode.PRIVATE);
     }
 
-    /** Whether a request has passed a proxy, including the web group. */
+    /** Whether a request has passed a proxy, including the web group. Some add no header, but downgrade to HTTP/1.0. */
     public static boolean isForwarded(HttpServerRequest request) {
-        return request.headers().names().stream().anyMatch(FORWARDING);
+        return request.version() == HttpVersion.HTTP_1_0
+                || request.headers().names().stream().anyMatch(FORWARDING);
     }
 
     /** The response to an anonymous request in private mode. */

@@ -358,7 +358,10 @@ final class Restore {
         StringBuilder options = new StringBuilder();
         for (String name : stores.contains(Store.FILES) ? backup().names(Store.FILES) : List.<String>of()) {
             String key = name.substring(0, name.indexOf('/'));
-            if (!key.equals("market-calendar") && !name.startsWith(Site.CONFIG)) {
+            boolean configured = !site.trading()
+                    && site.files().containsKey(name)
+                    && Files.exists(site.files().get(name));
+            if (!configured && !key.equals("market-calendar") && !name.startsWith(Site.CONFIG)) {
                 options.append(" --").append(key).append('=').append(target(Store.FILES, name));
             }
         }
