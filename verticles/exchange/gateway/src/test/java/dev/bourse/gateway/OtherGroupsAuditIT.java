@@ -126,7 +126,7 @@ class OtherGroupsAuditIT {
         assertThatThrownBy(() -> ReadLog.at(vertx, Optional::empty)
                         .record(ann, CLIENT, new Api.ReportedRead(report))
                         .await())
-                .hasMessageContaining("the gateway is not responding");
+                .hasMessageContaining("the gateway or its database is not responding");
         assertThat(entries("user=ann"))
                 .filteredOn(entry -> entry.getString("address").equals(CLIENT.toString()))
                 .map(entry -> entry.getString("call") + " " + entry.getJsonObject("parameters"))
