@@ -2,6 +2,7 @@ package dev.bourse.platform.http;
 
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
+import dev.bourse.platform.access.FormulaVisibility;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -16,12 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param showsAll true for operators and local use
  */
-public record FormulaFilter(boolean showsAll, Set<Signal.Source> published) {
+public record FormulaFilter(boolean showsAll, Set<Signal.Source> published) implements FormulaVisibility {
     public static final FormulaFilter SHOW_ALL = new FormulaFilter(true, Set.of());
     public static final FormulaFilter HIDE_ALL = new FormulaFilter(false, Set.of());
-
-    /** Replaces the reason of a signal. */
-    public static final String HIDDEN = "The engine's formula is private";
 
     /** @param versions the published version by engine ID, or null to show all */
     public static FormulaFilter of(@Nullable JsonObject versions) {
@@ -41,6 +39,7 @@ public record FormulaFilter(boolean showsAll, Set<Signal.Source> published) {
         return showsAll ? null : versions;
     }
 
+    @Override
     public boolean hides(Signal.Source source) {
         return !showsAll && !published.contains(source);
     }

@@ -1,6 +1,6 @@
 package dev.bourse.web.view;
 
-import dev.bourse.platform.http.FormulaFilter;
+import dev.bourse.platform.access.FormulaVisibility;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.SignalRing;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class BrowserClient {
     final FrameSink sink;
     final Party party;
-    final Supplier<FormulaFilter> formulas;
+    final Supplier<? extends FormulaVisibility> formulas;
     final FrameThrottle throttle;
     final long connectedMillis;
 
@@ -40,7 +40,7 @@ public final class BrowserClient {
     /** The number of signals that the next frame may have, besides those of the client's charts. */
     int signalAllowance;
 
-    BrowserClient(FrameSink sink, Party party, Supplier<FormulaFilter> formulas, long nowMillis) {
+    BrowserClient(FrameSink sink, Party party, Supplier<? extends FormulaVisibility> formulas, long nowMillis) {
         this.sink = sink;
         this.party = party;
         this.formulas = formulas;

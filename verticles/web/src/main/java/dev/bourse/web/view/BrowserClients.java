@@ -2,7 +2,7 @@ package dev.bourse.web.view;
 
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.platform.http.FormulaFilter;
+import dev.bourse.platform.access.FormulaVisibility;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.Problem;
@@ -115,7 +115,8 @@ public final class BrowserClients {
     }
 
     /** Adds a client. It gets frames after its first view. */
-    public BrowserClient connect(FrameSink sink, Party party, Supplier<FormulaFilter> formulas, long nowMillis) {
+    public BrowserClient connect(
+            FrameSink sink, Party party, Supplier<? extends FormulaVisibility> formulas, long nowMillis) {
         BrowserClient client = new BrowserClient(sink, party, formulas, nowMillis);
         Collections.min(groups, Comparator.comparingInt(List::size)).add(client);
         connected.run();

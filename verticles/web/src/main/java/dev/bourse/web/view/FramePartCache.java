@@ -6,7 +6,7 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
 import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
-import dev.bourse.platform.http.FormulaFilter;
+import dev.bourse.platform.access.FormulaVisibility;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.MarketSummary;
 import dev.bourse.web.market.MarketView;
@@ -40,7 +40,7 @@ final class FramePartCache {
     private byte @Nullable [] summary;
     private long summaryVersion;
     private long summaryMillis;
-    private final Map<FormulaFilter, byte[]> strongest = new HashMap<>();
+    private final Map<FormulaVisibility, byte[]> strongest = new HashMap<>();
     private long rankingVersion = -1;
     private long tradesBefore;
     private long tradesPerSecond;
@@ -96,7 +96,7 @@ final class FramePartCache {
     }
 
     /** A signal of one of the log's two rings, with or without its reason. */
-    byte[] signal(boolean neutral, long number, FormulaFilter formulas) {
+    byte[] signal(boolean neutral, long number, FormulaVisibility formulas) {
         Signal signal = log.ring(neutral).get(number);
         int variant = (neutral ? 1 : 0) + (formulas.hides(signal.source()) ? 2 : 0);
         int index = (int) (number % SignalLog.CAPACITY) + variant * SignalLog.CAPACITY;
@@ -141,7 +141,7 @@ final class FramePartCache {
         return summary;
     }
 
-    byte[] strongest(FormulaFilter formulas) {
+    byte[] strongest(FormulaVisibility formulas) {
         if (rankingVersion != log.ranking().version()) {
             rankingVersion = log.ranking().version();
             strongest.clear();
@@ -158,12 +158,12 @@ final class FramePartCache {
         });
     }
 
-    private JsonWriter write(Signal signal, FormulaFilter formulas) {
+    private JsonWriter write(Signal signal, FormulaVisibility formulas) {
         out.begin('[').number(signal.cause().sequence());
         out.number(signal.cause().time()).string(signal.symbol());
         out.string(signal.source().engine()).string(signal.source().version());
         out.string(signal.signalClass())
-                .string(formulas.hides(signal.source()) ? FormulaFilter.HIDDEN : SignalReason.of(signal));
+                .string(formulas.hides(signal.source()) ? FormulaVisibility.HIDDEN : SignalReason.of(signal));
         Signal.@Nullable Input price = SignalPrice.of(signal);
         out.number(price == null ? StateField.ABSENT : price.value()).number(price == null ? 0 : price.decimals());
         if (signal.neutral()) {
