@@ -49,15 +49,15 @@ export async function loadServices(admit: () => Promise<void>): Promise<void> {
   followSummary();
   offered.set(await retried(fetchConfiguration));
   reader.watch(() => feed.link.reconnect());
-  const isLocal = offered.value.access === undefined;
-  if (isLocal) {
+  const isPrivate = offered.value.access === 'private';
+  if (!isPrivate) {
     feed.link.start();
   }
   if (offered.value.starting !== undefined) {
     offered.set(await (await import('./starting.ts')).showStart(offered.value, feed));
   }
   await admit();
-  if (!isLocal) {
+  if (isPrivate) {
     feed.link.start();
   }
   if (offered.value.trading) {

@@ -29,8 +29,7 @@ export function showStart(first: Configuration, feed: Feed): Promise<Configurati
     const ask = async (): Promise<void> => {
       const next = await fetchConfiguration();
       show(next);
-      // Only a local page connects before it knows its user.
-      const isReady = next.access !== undefined || feed.link.health.phase === 'live';
+      const isReady = next.access === 'private' || feed.link.health.phase === 'live';
       if (next.starting === undefined && (isReady || ++waited > PRICE_INTERVALS)) {
         done.abort();
         root.remove();
