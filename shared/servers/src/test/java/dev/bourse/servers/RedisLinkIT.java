@@ -119,7 +119,7 @@ class RedisLinkIT {
             RedisLink subscriber = RedisLink.subscriber(
                     vertx,
                     RedisAddress.parse(server.url()),
-                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(5),
                     connection -> connection.handler(push -> {}).send(Request.cmd(Command.SUBSCRIBE, "news", "chat")));
             awaitConnection(subscriber, 1);
             assertThat(subscriber.send(Request.cmd(Command.PING)).await()).hasToString("PONG");
