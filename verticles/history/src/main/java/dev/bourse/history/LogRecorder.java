@@ -85,6 +85,9 @@ final class LogRecorder implements HistoryRecorder {
     private final Map<Integer, Future<Void>> refreshes = new HashMap<>();
 
     private final long[] held;
+    /** The positions from which a restart or a restored backup would continue. */
+    private volatile LogPosition[] durable;
+
     private long passes;
     private int passesAfterStop;
     private long unknownSince;
@@ -114,6 +117,8 @@ final class LogRecorder implements HistoryRecorder {
         this.recorded = recorded;
         this.held = new long[node.partitions().count()];
         this.positions = resume(node, stage, table.position(), created);
+        this.durable = positions.clone();
+        Arrays.fill(held, -1);
     }
 
     /**
@@ -214,10 +219,11 @@ final class LogRecorder implements HistoryRecorder {
     /** Makes the log retain later entries, in case this process stalls or restarts. */
     private Future<Void> hold(int partition) {
         long sequence = positions[partition].sequence();
+        // A slot that is not renewed expires, even if only empty batches have arrived.
         if (passes % HOLD_PASSES != 0 || sequence == held[partition]) {
             return Future.succeededFuture();
         }
-        return log.hold(partition, "history", sequence)
+        return log.hold(partition, "history", durable[partition].sequence())
                 .onSuccess(kept -> held[partition] = sequence)
                 .otherwiseEmpty();
     }
@@ -327,5 +333,7 @@ final class LogRecorder implements HistoryRecorder {
 
     private void write(String position) throws IOException {
         table.write(rows, position);
+        table.sync();
+        durable = positions.clone();
     }
 }

@@ -78,6 +78,11 @@ public final class TableRecorder implements Closeable {
         }
     }
 
+    /** See {@link Journal#sync}. */
+    void sync() throws IOException {
+        journal.sync();
+    }
+
     /** The table that is written. */
     public HistoryTable table() {
         return table;

@@ -14,6 +14,7 @@ import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.bus.Stage;
@@ -23,6 +24,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.TestSessions;
 import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogMark;
 import dev.bourse.platform.time.Polling;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -205,6 +207,29 @@ class HistoryIT {
                     "vwap":"1.016667"}
                     """));
         second.stop().mapEmpty().await();
+    }
+
+    @Test
+    @DisplayName("keeps the batches after its stored position in the log, even empty ones")
+    void holdsItsStoredPosition() {
+        Instrument instrument = list();
+        int partition = node().node().partitions().of(instrument.id());
+        ReplayLog log = node().node().logs().ticks();
+        log.hold(partition, "history", 0).await();
+        tick(instrument);
+        HistoryGroup group = start();
+        await().pollInterval(Polling.SLOW).until(() -> query("SELECT count(*) FROM ticks"), equalTo(List.of("2")));
+
+        TickBatch empty = new TickBatchBuilder(1).build(new BatchHeader(partition, 1, 2, 0, 0, 0));
+        // A log only drops entries once it is large.
+        LogEntry entry = new LogEntry(2, BatchCodec.encode(empty), new byte[(int) (log.maxBytes() * 3 / 4)]);
+        log.append(partition, 1, List.of(entry), Optional.of(new LogMark(2, new byte[0])))
+                .await();
+        log.trim(partition, 2).await();
+
+        await().during(Duration.ofSeconds(4))
+                .until(() -> log.head(partition).await().first(), equalTo(2L));
+        group.stop().mapEmpty().await();
     }
 
     @Test

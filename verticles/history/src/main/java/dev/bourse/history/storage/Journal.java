@@ -86,6 +86,11 @@ public final class Journal implements Closeable {
         position = after;
     }
 
+    /** Makes the rows and the position survive a power loss. */
+    public void sync() throws IOException {
+        channel.force(false);
+    }
+
     /** Starts a new file if the newest one has rows. Returns whether it did. */
     public boolean roll() throws IOException {
         if (!hasRows) {
