@@ -26,6 +26,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -65,6 +66,15 @@ class RedisLinkIT {
                             link.send(Request.cmd(Command.GET, "name")).await()))
                     .isEqualTo("eight");
         }
+    }
+
+    @Test
+    @Tag("long")
+    void aLongWaitForAnAbsentServerEndsWithAnError() {
+        RedisLink link = open(EmbeddedRedis.at(folder, FreePorts.tcp()));
+
+        assertThatThrownBy(() -> link.connected(Duration.ofSeconds(30)).await())
+                .hasMessageContaining("cannot connect to Redis");
     }
 
     @Test
