@@ -3,7 +3,7 @@
                    xmlns:bourse="urn:bourse:generator"
                    package="dev.bourse.exchange.protocol"
                    id="20"
-                   version="4"
+                   version="5"
                    semanticVersion="0.2"
                    description="Commands to the exchange core and its numbered outputs"
                    byteOrder="littleEndian">

@@ -1,5 +1,6 @@
 package dev.bourse.market.bar;
 
+import dev.bourse.market.message.Scale;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
@@ -28,8 +29,36 @@ public record Bar(long start, long end, Optional<Prices> prices, Totals totals, 
         return new Bar(start, end, prices, totals, values);
     }
 
+    /**
+     * The same values with at least the decimals of a scale. All prices must have the same decimals, and all volumes.
+     */
+    public Bar padded(Scale scale) {
+        int price =
+                Math.max(scale.price(), prices.map(known -> known.close.scale()).orElse(0));
+        int size = Math.max(scale.size(), totals.volume.scale());
+        return new Bar(
+                start,
+                end,
+                prices.map(own -> new Prices(
+                        own.open.setScale(price),
+                        own.high.setScale(price),
+                        own.low.setScale(price),
+                        own.close.setScale(price))),
+                new Totals(
+                        totals.volume.setScale(size),
+                        totals.buyVolume.setScale(size),
+                        totals.sellVolume.setScale(size),
+                        totals.turnover.setScale(Math.max(price + size, totals.turnover.scale())),
+                        totals.trades));
+    }
+
     /** The prices of a bar. */
     public record Prices(BigDecimal open, BigDecimal high, BigDecimal low, BigDecimal close) {
+        /** Four equal prices. */
+        public static Prices flat(BigDecimal price) {
+            return new Prices(price, price, price, price);
+        }
+
         /** The prices of this bar and a later one together. */
         public Prices followedBy(Prices later) {
             return new Prices(open, high.max(later.high), low.min(later.low), later.close);

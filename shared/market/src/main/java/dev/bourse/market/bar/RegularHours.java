@@ -5,18 +5,25 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.calendar.TradingDay;
 import dev.bourse.market.message.TickFlags;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Separates a calendar's regular session from its extended hours. Times are milliseconds since 1970. It caches the
- * latest date, so it is used by one thread.
+ * Separates a calendar's regular session from its extended hours. Times are milliseconds since 1970. It caches dates,
+ * so it is used by one thread.
  */
 public final class RegularHours {
     /** A market that collects orders for its closing auction does not trade for at least this long. */
     public static final long AUCTION_SILENCE_MILLIS = 300_000;
 
     private static final long MINUTE = 60_000;
+    private static final long DAY = 86_400_000;
 
     private final TradingCalendar calendar;
+    private final TreeMap<Long, Day> days = new TreeMap<>(Map.of(Long.MIN_VALUE, Day.NONE));
+    private final Map<Long, Day> byName = new HashMap<>();
     private Day cached = Day.NONE;
 
     /**
@@ -58,6 +65,9 @@ public final class RegularHours {
     /** The date that contains a time. */
     public Day at(long time) {
         if (time < cached.start || time >= cached.end) {
+            cached = days.floorEntry(time).getValue();
+        }
+        if (time >= cached.end) {
             TradingDay day = calendar.day(calendar.dateOf(Instant.ofEpochMilli(time)));
             Interval session = BarSize.regularHours(day);
             long end = day.bounds().end().toEpochMilli();
@@ -68,8 +78,35 @@ public final class RegularHours {
                     end,
                     day.isOpen() && day.special().isEmpty(),
                     calendar.mayPauseBeforeClose());
+            days.put(cached.start, cached);
         }
         return cached;
+    }
+
+    /** The trading date that a timestamp names. Midnight UTC stands for that date in any time zone. */
+    public Day named(long timestamp) {
+        return timestamp % DAY == 0
+                ? byName.computeIfAbsent(
+                        timestamp,
+                        first -> at(calendar.bounds(LocalDate.ofEpochDay(timestamp / DAY))
+                                .start()
+                                .toEpochMilli()))
+                : at(timestamp);
+    }
+
+    /** Midnight UTC of the trading date that contains a time. The inverse of {@link #named}. */
+    public long nameOf(long time) {
+        long midnight = time - Math.floorMod(time, DAY);
+        Day day = named(midnight);
+        return time < day.start ? midnight - DAY : time >= day.end ? midnight + DAY : midnight;
+    }
+
+    /** The {@link TickFlags} with which a bar counts. */
+    public int flagsOf(BarRecord bar) {
+        return (bar.flags() & BarRecord.CONDITIONS)
+                | (bar.kind() == BarRecord.Kind.INTRADAY
+                        ? flagsOfBar(bar.start(), bar.end())
+                        : TickFlags.DAILY_BAR | TickFlags.REGULAR_HOURS);
     }
 
     /** See {@link Day#isRegular}. */

@@ -1,6 +1,7 @@
 package dev.bourse.market.instrument;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.stream.LongStream;
 
 /**
@@ -103,5 +104,14 @@ public final class Decimals {
             out.append('0');
         }
         out.append(rest);
+    }
+
+    /** Multiplies by a power of ten, rounding half even. The result must fit a long. */
+    public static long shift(long value, int digits) {
+        return digits >= 0 && digits <= MAX_POWER
+                ? value * power(digits)
+                : BigDecimal.valueOf(value, -digits)
+                        .setScale(0, RoundingMode.HALF_EVEN)
+                        .longValue();
     }
 }

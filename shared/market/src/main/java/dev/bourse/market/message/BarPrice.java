@@ -1,10 +1,11 @@
 package dev.bourse.market.message;
 
 import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** The four ticks that an OHLCV bar from a file or a feed becomes. Their time is the bar's last millisecond. */
+/** The path through a bar, for whatever needs single prices. Data version 4 logs a bar as these four ticks. */
 public enum BarPrice {
     /** Has no volume. A feed stores the bar's length in its size, see {@link #sizeOfOpen}. */
     OPEN(TickFlags.BAR_PART | TickFlags.NO_VOLUME),
@@ -50,6 +51,16 @@ public enum BarPrice {
             case HIGH -> prices.high();
             case LOW -> prices.low();
             case CLOSE -> prices.close();
+        };
+    }
+
+    /** This price of a bar, in its units. */
+    public long of(BarRecord bar) {
+        return switch (this) {
+            case OPEN -> bar.open();
+            case HIGH -> bar.high();
+            case LOW -> bar.low();
+            case CLOSE -> bar.close();
         };
     }
 

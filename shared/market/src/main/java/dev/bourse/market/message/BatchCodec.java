@@ -1,6 +1,11 @@
 package dev.bourse.market.message;
 
+import dev.bourse.market.bar.BarColumns;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.TickPayload;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.market.snapshot.DataVersion;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -9,7 +14,9 @@ import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts batches from and to bytes. The little-endian format has a byte for the kind, a byte for the version, the
@@ -83,7 +90,8 @@ public final class BatchCodec {
 
     private static byte[] encodeTicks(TickBatch batch, int version) {
         int size = batch.size();
-        ByteBuffer out = start(TICKS, version, batch, size * 40);
+        byte[] payloads = encodePayloads(batch);
+        ByteBuffer out = start(TICKS, version, batch, size * 40 + payloads.length);
         for (int i = 0; i < size; i++) {
             out.putInt(batch.instrument(i))
                     .putLong(batch.sequence(i))
@@ -92,7 +100,44 @@ public final class BatchCodec {
                     .putLong(batch.size(i))
                     .putInt(batch.flags(i));
         }
-        return out.array();
+        return out.put(payloads).array();
+    }
+
+    /** The columns of all bar records, then the warm-ups. Empty if there are neither. */
+    static byte[] encodePayloads(TickBatch batch) {
+        List<BarRecord> records = new ArrayList<>();
+        List<WarmUp> warmUps = new ArrayList<>();
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.payload(i) instanceof BarRecord record) {
+                records.add(record);
+            } else if (batch.payload(i) instanceof WarmUp warmUp) {
+                warmUps.add(warmUp);
+            }
+        }
+        return records.isEmpty() && warmUps.isEmpty()
+                ? new byte[0]
+                : ByteSnapshot.save("the payloads", new Payloads(BarColumns.encode(records), warmUps));
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Payloads(byte[] records, List<WarmUp> warmUps) {}
+
+    private static @Nullable TickPayload[] decodePayloads(ByteBuffer in, int[] flags) {
+        byte[] bytes = new byte[in.remaining()];
+        in.get(bytes);
+        Payloads stored = ByteSnapshot.load("the payloads", Payloads.class, bytes);
+        Iterator<BarRecord> records =
+                BarColumns.decode(ByteBuffer.wrap(stored.records)).iterator();
+        Iterator<WarmUp> warmUps = stored.warmUps.iterator();
+        @Nullable TickPayload[] payloads = new TickPayload[flags.length];
+        for (int i = 0; i < flags.length; i++) {
+            if ((flags[i] & TickFlags.RECORD) != 0) {
+                payloads[i] = records.next();
+            } else if ((flags[i] & TickFlags.WARM_UP) != 0) {
+                payloads[i] = warmUps.next();
+            }
+        }
+        return payloads;
     }
 
     private static TickBatch decodeTicks(ByteBuffer in, BatchHeader header, int size, int version) {
@@ -110,7 +155,8 @@ public final class BatchCodec {
             sizes[i] = in.getLong();
             flags[i] = in.getInt();
         }
-        return new TickBatch(version, header, instruments, sequences, times, prices, sizes, flags);
+        TickBatch batch = new TickBatch(version, header, instruments, sequences, times, prices, sizes, flags);
+        return in.hasRemaining() ? batch.with(decodePayloads(in, flags)) : batch;
     }
 
     private static byte[] encodeStates(StateBatch batch, int version) {

@@ -43,7 +43,7 @@ public final class StateDecimals {
         long price = (long) scale.price() - instrument.priceDecimals();
         long size = (long) scale.size() - instrument.sizeDecimals();
         long lacking = (long) scale.price() + StateField.FINE_DECIMALS - scale.fine();
-        return price | (size << 8) | (lacking << 16);
+        return (price & 0xff) | ((size & 0xff) << 8) | (lacking << 16);
     }
 
     /** The reverse of {@link #pack}. */
@@ -85,6 +85,6 @@ public final class StateDecimals {
     }
 
     private static int part(long packed, int index) {
-        return (int) (packed >>> (index * Byte.SIZE)) & 0xff;
+        return (byte) (packed >>> (index * Byte.SIZE));
     }
 }

@@ -1,7 +1,9 @@
 package dev.bourse.market.message;
 
+import dev.bourse.market.bar.TickPayload;
 import dev.bourse.market.snapshot.DataVersion;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ticks of one partition in the order in which the data stage accepted them. Index {@code i} of all arrays belongs to
@@ -9,6 +11,8 @@ import java.util.Arrays;
  * milliseconds since 1970. Price and size are in the instrument's units. {@link TickFlags} tell what the tick is.
  */
 public final class TickBatch implements Batch {
+    static final @Nullable TickPayload[] NO_PAYLOADS = {};
+
     private final int version;
     private final BatchHeader header;
     private final int[] instruments;
@@ -17,6 +21,7 @@ public final class TickBatch implements Batch {
     private final long[] prices;
     private final long[] sizes;
     private final int[] flags;
+    private @Nullable TickPayload[] payloads = NO_PAYLOADS;
 
     /** A batch of plain trades. */
     public TickBatch(
@@ -92,6 +97,17 @@ public final class TickBatch implements Batch {
         return end;
     }
 
+    /** Completes the construction. The array may be shorter than the batch. */
+    TickBatch with(@Nullable TickPayload[] ofEntries) {
+        payloads = ofEntries;
+        return this;
+    }
+
+    /** The bar, corporate action or warm-up of an entry, or null for a tick. */
+    public @Nullable TickPayload payload(int index) {
+        return index < payloads.length ? payloads[index] : null;
+    }
+
     public int instrument(int index) {
         return instruments[index];
     }
@@ -125,7 +141,8 @@ public final class TickBatch implements Batch {
                 && Arrays.equals(times, that.times)
                 && Arrays.equals(prices, that.prices)
                 && Arrays.equals(sizes, that.sizes)
-                && Arrays.equals(flags, that.flags);
+                && Arrays.equals(flags, that.flags)
+                && Arrays.equals(BatchCodec.encodePayloads(this), BatchCodec.encodePayloads(that));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.bourse.market.message;
 
+import dev.bourse.market.bar.TickPayload;
+import dev.bourse.market.bar.WarmUp;
 import java.util.Arrays;
 import java.util.function.LongBinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Collects ticks of one partition for a batch, up to its capacity. Used by one thread. */
 public final class TickBatchBuilder {
@@ -9,6 +12,7 @@ public final class TickBatchBuilder {
     private int[] instruments;
     private int[] flags;
     private long[] columns;
+    private @Nullable TickPayload[] payloads = TickBatch.NO_PAYLOADS;
     private int size;
     private long ingestedNanos;
 
@@ -66,6 +70,15 @@ public final class TickBatchBuilder {
         size++;
     }
 
+    /** Gives the latest entry a payload, unless that is null. */
+    public void attach(@Nullable TickPayload payload) {
+        if (payload != null) {
+            payloads = size > payloads.length ? Arrays.copyOf(payloads, instruments.length) : payloads;
+            payloads[size - 1] = payload;
+            flags[size - 1] |= payload instanceof WarmUp ? TickFlags.WARM_UP : TickFlags.RECORD;
+        }
+    }
+
     /** Replaces each sequence with a function of the instrument and that sequence, in tick order. */
     public void renumber(LongBinaryOperator sequence) {
         for (int i = 0; i < size; i++) {
@@ -86,7 +99,15 @@ public final class TickBatchBuilder {
             sizes[i] = columns[at + 3];
         }
         TickBatch batch = new TickBatch(
-                header, Arrays.copyOf(instruments, size), sequences, times, prices, sizes, Arrays.copyOf(flags, size));
+                        header,
+                        Arrays.copyOf(instruments, size),
+                        sequences,
+                        times,
+                        prices,
+                        sizes,
+                        Arrays.copyOf(flags, size))
+                .with(payloads);
+        payloads = TickBatch.NO_PAYLOADS;
         size = 0;
         ingestedNanos = 0;
         return batch;

@@ -1,5 +1,8 @@
 package dev.bourse.market.message;
 
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.WarmUp;
+
 /**
  * The flags of a tick, in one int: its kind, the aggressor, what it counts for, and its extra decimals. Combine them
  * with {@code |}, such as {@code BUY | VOLUME_ONLY}. 0 is a plain trade.
@@ -82,7 +85,7 @@ public final class TickFlags {
 
     /**
      * Imported history that seeds an instrument's state. It is not recorded again, and causes no signals. A batch has
-     * either only seeds or none. A seed with sequence 0 backfills an instrument that already has live ticks.
+     * either only seeds or none.
      */
     public static final int SEED = 1 << 15;
 
@@ -97,6 +100,12 @@ public final class TickFlags {
 
     /** The trade is {@link #VOLUME_ONLY} just because it was in extended hours, so it sets the price of those hours. */
     public static final int FORM_T = 1 << 29;
+
+    /** The entry of a batch has a {@link BarRecord} instead of a price and a size. */
+    public static final int RECORD = 1 << 30;
+
+    /** The entry of a batch has a {@link WarmUp}. The instrument's further entries in that batch are applied on top. */
+    public static final int WARM_UP = 1 << 31;
 
     private static final int KIND_MASK = 7;
     private static final int PRICE_SHIFT = 16;

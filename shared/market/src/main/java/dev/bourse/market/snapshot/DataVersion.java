@@ -31,7 +31,7 @@ public final class DataVersion {
      * The newest version that this build supports. It is not a compile-time constant, because the compiler would inline
      * it into callers.
      */
-    public static final int NEWEST = Integer.parseInt("4");
+    public static final int NEWEST = Integer.parseInt("5");
 
     private static final ScopedValue<IntSupplier> SIMULATED = ScopedValue.newInstance();
     private static volatile int ofCluster = NEWEST;

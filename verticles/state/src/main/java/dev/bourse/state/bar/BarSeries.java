@@ -264,10 +264,10 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         replaced();
     }
 
-    /** Removes the kept bars, and continues after the evicted bars of this series or an equivalent one. */
-    final void restartAfter(BarSeries base) {
-        keptFrom = base.keptFrom;
-        indicators = base.indicators;
+    /** Removes all bars, including what the indicators remember of evicted ones. */
+    final void clear() {
+        keptFrom = Long.MIN_VALUE;
+        forgetEvicted();
         replace(List.of(), scale);
     }
 

@@ -160,7 +160,7 @@ public final class DetachedSeries {
             calculator.add(bar);
             return;
         }
-        MutableBar units = MutableBar.of(bar);
+        MutableBar units = MutableBar.of(bar, scale);
         retained.add(units);
         if (retained.size() > retainedBars) {
             retained.removeFirst(units);

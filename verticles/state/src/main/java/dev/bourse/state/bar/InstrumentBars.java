@@ -3,10 +3,13 @@ package dev.bourse.state.bar;
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarJoin;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.RegularHours.Day;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
@@ -52,6 +55,8 @@ public final class InstrumentBars {
 
     /** The time of the latest trade with {@link TickFlags#REGULAR_HOURS}. */
     private long latestMarked = -1;
+    /** The end of the latest date whose official bar has replaced its trades. */
+    private long officialUntil;
 
     /** @param latenessMillis how much older than the newest tick a tick may be */
     public InstrumentBars(Instrument instrument, BarRules rules, MarketCalendar calendar, long latenessMillis) {
@@ -138,7 +143,8 @@ public final class InstrumentBars {
                 size, ofRules.getFirst().scale(), calendar.trading(), copies, revision(size), completeUntil(now));
     }
 
-    long completeUntil(long now) {
+    /** The millisecond up to which bars are complete, given the market's time. */
+    public long completeUntil(long now) {
         return Math.max(now, closedUntil);
     }
 
@@ -215,7 +221,7 @@ public final class InstrumentBars {
         }
     }
 
-    /** Returns whether a new trade belongs to the regular session. */
+    /** Returns whether a new trade counts in the daily bar. */
     private boolean note(long time, int flags) {
         boolean regular = calendar.hours().contains(time, flags);
         if (!regular) {
@@ -223,7 +229,7 @@ public final class InstrumentBars {
         } else if ((flags & TickFlags.REGULAR_HOURS) != 0) {
             latestMarked = Math.max(latestMarked, time);
         }
-        return regular;
+        return regular && !isOfficial(time);
     }
 
     /** See {@link BarSeries#includes}. */
@@ -342,32 +348,84 @@ public final class InstrumentBars {
         Arrays.stream(all()).forEach(BarSeries::forgetEvicted);
     }
 
-    /** The engine inputs that are being computed. */
-    public List<BarInput> requested() {
-        return requested.stream().map(RequestedSeries::input).toList();
+    /**
+     * Starts again for a warm-up, whose records follow.
+     *
+     * @param keepsTicks whether the series that minute bars cannot rebuild stay as they are until {@link #resume}
+     */
+    public void restart(WarmUp warmUp, boolean keepsTicks) {
+        flush();
+        if (keepsTicks) {
+            ofTime = Arrays.stream(ofTime)
+                    .filter(series -> series.size().isMultipleOf(BarSize.MINUTE))
+                    .toArray(TimeBars[]::new);
+            ofActivity = new ActivityBars[0];
+        }
+        Arrays.stream(ofActivity).forEach(BarSeries::clear);
+        for (TimeBars series : ofTime) {
+            series.clear();
+            List<BarRecord> older = warmUp.lookback(series.size());
+            if (warmUp.intradayFrom() > 0 && !series.size().isOfDates()) {
+                series.lacksBarsBefore((older.isEmpty()
+                                ? warmUp.intradayFrom()
+                                : older.getFirst().start())
+                        * 1_000);
+            }
+            older.forEach(bar -> series.append(MutableBar.of(bar.toBar(), series.scale())));
+        }
+        closedUntil = 0;
+        officialUntil = 0;
     }
 
-    /** Merges the time bars of imported history, which has the same series and the same scale. */
-    public void adopt(InstrumentBars past, long firstLiveTrade) {
+    /** Ends a warm-up. The bars up to this millisecond had closed before it. */
+    public void resume(long closed) {
         flush();
-        past.flush();
-        TimeBars days = null;
-        for (int index = 0; index < ofTime.length; index++) {
-            TimeBars series = ofTime[index];
-            List<MutableBar> joined = List.of();
-            if (days != null && series.size().isOfDates() && !series.size().equals(BarSize.DAY)) {
-                // A week or a month can have both imported and live days.
-                TimeBars fromDays = new TimeBars(
-                        series.size(),
-                        BarRules.DEFAULT.only(List.of(series.size())),
-                        series.scale(),
-                        calendar,
-                        latenessMillis);
-                joined = fromDays.fillFrom(days) ? fromDays.unpack() : joined;
+        arrange();
+        closeUntil(closed);
+    }
+
+    /** Adds a bar that has the instrument's decimals and follows all trades. */
+    public void merge(BarRecord record, int flags) {
+        MutableBar bar = MutableBar.of(record);
+        long time = record.time();
+        boolean regular = note(time, flags);
+        flush();
+        for (TimeBars series : ofTime) {
+            if (series.includes(regular, flags)) {
+                series.merge(bar);
             }
-            series.adopt(past.ofTime[index], joined, firstLiveTrade);
-            days = days == null && series.size().equals(BarSize.DAY) ? series : days;
         }
+        for (ActivityBars series : ofActivity) {
+            for (BarPrice part : BarPrice.inOrder(record.close() >= record.open())) {
+                series.add(
+                        time,
+                        part.of(record),
+                        part == BarPrice.CLOSE ? record.volume() : 0,
+                        part.flags() | (flags & BarRecord.CONDITIONS));
+            }
+        }
+        if (time < closedUntil) {
+            Arrays.stream(ofEngines).forEach(BarSeries::completedBarsChanged);
+        }
+    }
+
+    /** Replaces the latest date in the daily and longer bars. Further trades of that date no longer change them. */
+    public void override(BarRecord official) {
+        Optional<BarSeries> daily = find(BarSize.DAY);
+        List<MutableBar> days = daily.map(BarSeries::unpack).orElseGet(ArrayList::new);
+        days.removeIf(day -> day.end > official.start());
+        days.add(MutableBar.of(official));
+        for (TimeBars series : ofTime) {
+            if (series.size().isOfDates()) {
+                series.restate(days, daily.map(BarSeries::keptFrom).orElse(official.start() * 1_000));
+            }
+        }
+        officialUntil = official.end();
+    }
+
+    /** Whether an official daily bar covers this time or a later one. */
+    public boolean isOfficial(long time) {
+        return time < officialUntil;
     }
 
     /** Removes all bars. */
@@ -380,7 +438,7 @@ public final class InstrumentBars {
 
     /** Prepares the removal of a cancelled trade. */
     public BarCorrection cancel(ScaledTrade trade, KnownPrices keptTrades) {
-        boolean regular = calendar.hours().contains(trade.time(), trade.flags());
+        boolean regular = calendar.hours().contains(trade.time(), trade.flags()) && !isOfficial(trade.time());
         Predicate<BarSeries> affected = series -> series.includes(regular, trade.flags());
         return new BarCorrection(
                 this,
@@ -497,6 +555,9 @@ public final class InstrumentBars {
         if (snapshot.since(4)) {
             latestExtended = snapshot.number("latest extended-hours trade", latestExtended);
             latestMarked = snapshot.number("latest marked trade", latestMarked);
+        }
+        if (snapshot.since(5)) {
+            officialUntil = snapshot.number("official until", officialUntil);
         }
     }
 }

@@ -44,6 +44,9 @@ public final class MarketCalendar {
     /** See {@link #of}. */
     public final class Intervals {
         private final BarSize size;
+        /** A warm-up visits the same dates for each instrument. */
+        private final Map<Long, Interval> byDate = new HashMap<>();
+
         private long start = Long.MAX_VALUE;
         private long end = Long.MIN_VALUE;
 
@@ -54,11 +57,16 @@ public final class MarketCalendar {
         /** The start of the interval for a time. After this call, {@link #end} returns its end. */
         public long start(long time) {
             if (time < start || time >= end) {
-                Interval found = size.interval(calendar, Instant.ofEpochMilli(time));
+                Interval found =
+                        size.isOfDates() ? byDate.computeIfAbsent(hours.at(time).start(), this::find) : find(time);
                 start = found.start().toEpochMilli();
                 end = found.end().toEpochMilli();
             }
             return start;
+        }
+
+        private Interval find(long time) {
+            return size.interval(calendar, Instant.ofEpochMilli(time));
         }
 
         /** The first millisecond after the interval that {@link #start} found last. */

@@ -2,11 +2,13 @@ package dev.bourse.state.bar;
 
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 
@@ -119,30 +121,54 @@ final class MutableBar extends Ohlc {
         return Long.compareUnsigned(sum, added) < 0 ? 1 : 0;
     }
 
-    /** The reverse of {@link #toBar}, for a bar with the instrument's decimals. */
-    static MutableBar of(Bar value) {
+    /** A bar record that has the instrument's decimals. */
+    static MutableBar of(BarRecord record) {
+        MutableBar bar = new MutableBar();
+        bar.reset(record.start(), record.end());
+        if (record.hasPrices()) {
+            bar.add(record.start(), record.open(), record.flags() & TickFlags.VOLUME_ONLY);
+            bar.add(record.start(), record.high(), record.flags() | TickFlags.NO_LAST);
+            bar.add(record.start(), record.low(), record.flags() | TickFlags.NO_LAST);
+        }
+        bar.add(record.time(), record.close(), record.volume(), record.flags() & BarRecord.CONDITIONS);
+        bar.trades = record.trades();
+        bar.bought = record.buyVolume();
+        bar.sold = record.sellVolume();
+        if (record.has(BarRecord.HAS_TURNOVER)) {
+            BigInteger units = record.turnoverUnits();
+            bar.turnover = units.longValue();
+            bar.turnoverUpper = upperWord(units);
+        }
+        return bar;
+    }
+
+    /** The reverse of {@link #toBar}. */
+    static MutableBar of(Bar value, Scale scale) {
         MutableBar bar = new MutableBar();
         bar.reset(value.start() / 1_000, value.end() / 1_000);
         value.prices().ifPresent(prices -> {
             for (BigDecimal price : List.of(prices.open(), prices.high(), prices.low(), prices.close())) {
-                bar.add(bar.start, word(price, 0), 0);
+                bar.add(bar.start, word(price, scale.price(), 0), 0);
             }
         });
         Bar.Totals totals = value.totals();
         bar.trades = totals.trades();
-        bar.volume = word(totals.volume(), 0);
-        bar.volumeUpper = word(totals.volume(), 1);
-        bar.bought = word(totals.buyVolume(), 0);
-        bar.boughtUpper = word(totals.buyVolume(), 1);
-        bar.sold = word(totals.sellVolume(), 0);
-        bar.soldUpper = word(totals.sellVolume(), 1);
-        bar.turnover = word(totals.turnover(), 0);
-        bar.turnoverUpper = word(totals.turnover(), 1);
+        bar.volume = word(totals.volume(), scale.size(), 0);
+        bar.volumeUpper = word(totals.volume(), scale.size(), 1);
+        bar.bought = word(totals.buyVolume(), scale.size(), 0);
+        bar.boughtUpper = word(totals.buyVolume(), scale.size(), 1);
+        bar.sold = word(totals.sellVolume(), scale.size(), 0);
+        bar.soldUpper = word(totals.sellVolume(), scale.size(), 1);
+        bar.turnover = word(totals.turnover(), scale.price() + scale.size(), 0);
+        bar.turnoverUpper = word(totals.turnover(), scale.price() + scale.size(), 1);
         return bar;
     }
 
-    private static long word(BigDecimal value, int index) {
-        return value.unscaledValue().shiftRight(index * Long.SIZE).longValue();
+    private static long word(BigDecimal value, int decimals, int index) {
+        return value.setScale(decimals, RoundingMode.HALF_EVEN)
+                .unscaledValue()
+                .shiftRight(index * Long.SIZE)
+                .longValue();
     }
 
     /** This bar as a value. High and low always include open and close. */
@@ -183,12 +209,6 @@ final class MutableBar extends Ohlc {
         return (!TickFlags.setsHighLow(flags) || (trade.price() >= low && trade.price() <= high))
                 && (!TickFlags.countsVolume(flags) || hasSize)
                 && (!TickFlags.countsAsTrade(flags) || trades > 0);
-    }
-
-    boolean hasMoreVolumeThan(MutableBar other) {
-        return volumeUpper == other.volumeUpper
-                ? Long.compareUnsigned(volume, other.volume) > 0
-                : volumeUpper > other.volumeUpper;
     }
 
     /** Whether no trade counts in the bar. */

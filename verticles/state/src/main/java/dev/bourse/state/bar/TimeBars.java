@@ -3,7 +3,7 @@ package dev.bourse.state.bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.message.Scale;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,32 +86,25 @@ final class TimeBars extends BarSeries {
         }
     }
 
-    /**
-     * Merges imported bars, and recomputes the indicators. An imported bar replaces one of an earlier import, and a
-     * live one that has less volume, because the feed missed part of it.
-     *
-     * @param joined bars that replace those of both series
-     */
-    void adopt(TimeBars past, List<MutableBar> joined, long firstLiveTrade) {
-        TreeMap<Long, MutableBar> bars = new TreeMap<>();
-        unpack().forEach(bar -> bars.put(bar.start, bar));
-        long forming = newest == null || newest.end <= firstLiveTrade ? Long.MAX_VALUE : newest.start;
-        for (MutableBar bar : past.unpack()) {
-            bars.merge(
-                    bar.start,
-                    bar,
-                    (own, imported) ->
-                            own.end <= firstLiveTrade || (own.start < forming && imported.hasMoreVolumeThan(own))
-                                    ? imported
-                                    : own);
+    /** Adds a vendor's bar to the bar that contains its last millisecond. */
+    void merge(MutableBar part) {
+        MutableBar bar = newest;
+        if (bar == null || part.end <= bar.start || part.end > bar.end) {
+            bar = barAt(part.end - 1);
         }
-        joined.forEach(bar -> bars.put(bar.start, bar));
-        // Indicators continue from the evicted bars of whichever series reaches back further without a gap.
-        restartAfter(past.keptFrom() > Long.MIN_VALUE && keptFrom() <= past.newestEnd() * 1_000 ? past : this);
-        for (MutableBar part : bars.values()) {
-            if (part.start * 1_000 >= keptFrom()) {
-                append(part);
-            }
+        if (bar != null) {
+            bar.merge(part);
+        }
+    }
+
+    /** Recomputes the latest bar from daily bars, after an official one has replaced the last of them. */
+    void restate(List<MutableBar> days, long keptFrom) {
+        MutableBar bar = Objects.requireNonNull(barAt(days.getLast().end - 1));
+        if (bar.start * 1_000 >= keptFrom) {
+            bar.reset(bar.start, bar.end);
+            days.stream().filter(day -> day.start >= bar.start).forEach(bar::merge);
+        } else {
+            bar.add(days.getLast());
         }
     }
 

@@ -1,12 +1,18 @@
 package dev.bourse.state.instrument;
 
 import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.BarRecord.Kind;
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.RegularHours.Day;
 import dev.bourse.market.bar.Split;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
@@ -15,8 +21,10 @@ import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.bar.InstrumentBars;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.bar.ScaledTrade;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +71,21 @@ public final class InstrumentState {
 
     /** The time of the latest regular-session trade with volume, not counting unmarked closing auctions. */
     private long latestVolume = -1;
+
+    /** The import revision of the latest warm-up. */
+    private long revision;
+    /** Whether the history has changed since the latest warm-up, or there was none. */
+    private boolean stale = true;
+    /** The end of the latest bar that was not computed from ticks. */
+    private long barsUntil;
+
+    private long periodMillis;
+    /** See {@link BarRecord#adjustedUntil}. */
+    private long adjustedUntil;
+    /** The time of the latest corporate action of each {@link Kind}. */
+    private final long[] actions = {-1, -1, -1};
+    /** Whether a warm-up is in progress that leaves the kept trades alone. */
+    private boolean keepsTicks;
 
     private boolean barsOnly;
     private int version = DataVersion.NEWEST;
@@ -115,6 +138,11 @@ public final class InstrumentState {
 
     /** Applies the rules of a data version from now on. Once there are ticks, the version can only rise. */
     public void useVersion(int next) {
+        if (version < 5 && next >= 5 && hasTicks()) {
+            // Earlier states lack their period, so they are recomputed once, like a correction.
+            stale = true;
+            revision = 1;
+        }
         version = next;
         trades.session().useVersion(next, newestTrade);
     }
@@ -215,8 +243,19 @@ public final class InstrumentState {
      *     sequence is then no duplicate if the tick is newer than all before.
      */
     public TickOutcome apply(long ofEpoch, long tickSequence, long time, long price, long size, int flags) {
+        return advance(ofEpoch, tickSequence, time) ? applyTick(time, price, size, flags) : TickOutcome.DUPLICATE;
+    }
+
+    /**
+     * Applies a bar or a corporate action like a tick. One that changes earlier data is {@link TickOutcome#DEFERRED}.
+     */
+    public TickOutcome apply(long ofEpoch, long tickSequence, BarRecord record) {
+        return advance(ofEpoch, tickSequence, record.time()) ? applyRecord(record, 0) : TickOutcome.DUPLICATE;
+    }
+
+    private boolean advance(long ofEpoch, long tickSequence, long time) {
         if (tickSequence <= sequence && !(ofEpoch > epoch && time > newestTime)) {
-            return TickOutcome.DUPLICATE;
+            return false;
         }
         // A feed may start with any number, so no tick is missing before the first one.
         if (tickSequence > sequence + 1 && sequence != 0) {
@@ -224,13 +263,197 @@ public final class InstrumentState {
         }
         sequence = tickSequence;
         epoch = ofEpoch;
+        return true;
+    }
+
+    private TickOutcome applyTick(long time, long price, long size, int flags) {
         TickOutcome outcome = isValid(time, price, size) ? dispatch(time, price, size, flags) : TickOutcome.INVALID;
+        stale |= outcome == TickOutcome.ESTIMATED;
+        boolean restates = TickFlags.kind(flags) == TickFlags.CANCEL
+                || (version >= 5 && isTooLate(TickFlags.TRADE, time) && TickFlags.isTrade(flags));
+        return applied(outcome, restates ? Math.max(time, newestTime) : time);
+    }
+
+    private TickOutcome applied(TickOutcome outcome, long time) {
         if (outcome.isApplied()) {
             newestTime = Math.max(newestTime, time);
-            appliedSequence = tickSequence;
-            appliedTime = TickFlags.kind(flags) == TickFlags.CANCEL ? newestTime : time;
+            appliedSequence = sequence;
+            appliedTime = time;
         }
         return outcome;
+    }
+
+    private TickOutcome defer() {
+        stale = true;
+        return TickOutcome.DEFERRED;
+    }
+
+    private TickOutcome applyRecord(BarRecord record, int seed) {
+        if (record.has(BarRecord.DELETED)) {
+            return defer();
+        }
+        if (!record.kind().isBar()) {
+            return action(record);
+        }
+        for (long action : actions) {
+            stale |= record.time() < action;
+        }
+        return record.start() > newestTrade || overridesSession(record) ? bar(record, seed) : defer();
+    }
+
+    /** Whether a record is the first daily bar for the date of the latest intraday data. */
+    public boolean overridesSession(BarRecord bar) {
+        return bar.kind() == Kind.DAILY
+                && newestTrade >= bar.start()
+                && newestTrade < bar.end()
+                && !bars.isOfficial(bar.time())
+                && periodMillis < BarSize.DAY.nominalMillis();
+    }
+
+    private TickOutcome bar(BarRecord record, int seed) {
+        BarRecord bar = units.convert(record);
+        int flags = calendar.hours().flagsOf(bar) | seed;
+        if (overridesSession(bar)) {
+            trades.session().override(bar, flags);
+            bars.override(bar);
+            return applied(
+                    TickOutcome.APPLIED,
+                    Math.max(newestTime, calendar.hours().at(bar.time()).close() - 1));
+        }
+        flags = ofNewTrade(
+                bar.time(),
+                bar.volume(),
+                flags | (bar.has(BarRecord.COMPUTED) ? TickFlags.NO_COUNT : BarPrice.CLOSE.flags()));
+        TickOutcome outcome = trade(bar.time(), bar.close(), bar.volume(), flags, bar);
+        if (!bar.has(BarRecord.COMPUTED)) {
+            barsUntil = bar.end();
+            periodMillis = bar.kind() == Kind.INTRADAY ? bar.end() - bar.start() : BarSize.DAY.nominalMillis();
+        }
+        return applied(units.wasRounded() ? TickOutcome.ROUNDED : outcome, bar.time());
+    }
+
+    private TickOutcome action(BarRecord action) {
+        long time = action.start();
+        long date = calendar.hours().at(time).start();
+        if (time < newestTrade
+                || (time <= adjustedUntil && action.kind() == Kind.SPLIT)
+                || actions[action.kind().ordinal()] >= date) {
+            return defer();
+        }
+        // The result must not depend on the order in which one date's actions arrive.
+        stale |= Arrays.stream(actions).anyMatch(other -> other >= date);
+        note(action);
+        return action.kind() == Kind.SPLIT
+                ? applyTick(time, action.close(), action.volume(), TickFlags.SPLIT)
+                : TickOutcome.HELD;
+    }
+
+    private void note(BarRecord action) {
+        actions[action.kind().ordinal()] = action.start();
+        if (action.kind() == Kind.DIVIDEND) {
+            trades.session()
+                    .previous()
+                    .dividend(action.start(), units.convert(action).close());
+        } else if (action.kind() == Kind.PREVIOUS_CLOSE) {
+            trades.session()
+                    .previous()
+                    .override(action.start(), units.convert(action).close());
+        }
+    }
+
+    /** The import revision of the latest warm-up, or {@link WarmUp#STALE} if the state needs one. */
+    public long revision() {
+        return stale ? WarmUp.STALE : revision;
+    }
+
+    /** The length of the latest bar from a feed or a file in milliseconds, or 0 if the latest price came from ticks. */
+    public long periodMillis() {
+        return periodMillis;
+    }
+
+    /**
+     * Recomputes the state from its history.
+     *
+     * @param batch has the warm-up at index {@code from}, followed by the ticks that the history had not stored yet
+     * @param seeded called after each bar of a first warm-up with the number of records left, but not for a correction
+     */
+    public void warmUp(WarmUp warmUp, TickBatch batch, int from, IntConsumer seeded) {
+        List<BarRecord> records = List.copyOf(warmUp.records());
+        boolean first = firstLiveTrade == Long.MAX_VALUE
+                || (revision == 0
+                        && warmUp.revision() > 0
+                        && !records.isEmpty()
+                        && records.getFirst().end()
+                                <= calendar.hours().at(firstLiveTrade).start());
+        revision = warmUp.revision();
+        stale = false;
+        if (warmUp.until() == WarmUp.UNKNOWN) {
+            return;
+        }
+        long closed = bars.completeUntil(0);
+        Optional<Split> split = records.stream()
+                .filter(record -> record.kind() == Kind.SPLIT)
+                .reduce((earlier, later) -> later)
+                .map(BarRecord::toSplit);
+        keepsTicks = firstLiveTrade != Long.MAX_VALUE
+                && periodMillis == 0
+                && split.equals(lastSplit())
+                && warmUp.until() <= newestTrade + 1;
+        restart(warmUp, split);
+        for (int index = 0; index < records.size(); index++) {
+            BarRecord record = records.get(index);
+            adjustedUntil = Math.max(adjustedUntil, record.adjustedUntil());
+            if (!record.kind().isBar()) {
+                note(record);
+            } else if (bar(record, TickFlags.SEED).isApplied() && first && hasTicks()) {
+                seeded.accept(records.size() - index);
+            }
+        }
+        units.lastSplit(split);
+        if (!keepsTicks) {
+            trades.ticks().lacksTradesUntil(newestTrade);
+        }
+        replay(batch, from + 1, batch.endOfInstrument(from));
+        keepsTicks = false;
+        bars.resume(closed);
+    }
+
+    private void restart(WarmUp warmUp, Optional<Split> split) {
+        if (keepsTicks) {
+            trades.restartSession(calendar);
+        } else {
+            trades = new TradeStatistics(rules, calendar);
+        }
+        // The history is in the latest shares, and needs their decimals from its first bar on.
+        units.lastSplit(split);
+        units.lastSplit(Optional.empty());
+        warmUp.lookbacks()
+                .keySet()
+                .forEach(size -> warmUp.lookback(BarSize.parse(size)).forEach(units::convert));
+        bars.restart(warmUp, keepsTicks);
+        quotesOnlySince = source == Source.MIDS ? 0 : quotesOnlySince;
+        source = Source.NONE;
+        newestTime = -1;
+        newestTrade = -1;
+        latestVolume = -1;
+        barsUntil = 0;
+        adjustedUntil = 0;
+        Arrays.fill(actions, -1);
+    }
+
+    private void replay(TickBatch batch, int from, int to) {
+        for (int i = from; i < to; i++) {
+            int flags = batch.flags(i);
+            if (batch.payload(i) instanceof BarRecord record) {
+                applyRecord(record, TickFlags.SEED);
+            } else if (keepsTicks
+                    && (TickFlags.kind(flags) == TickFlags.CANCEL || isTooLate(TickFlags.TRADE, batch.time(i)))) {
+                // The kept trades and bars already reflect it.
+                defer();
+            } else {
+                applyTick(batch.time(i), batch.price(i), batch.size(i), flags);
+            }
+        }
     }
 
     /**
@@ -245,7 +468,8 @@ public final class InstrumentState {
         }
         bars.closeUntil(end);
         appliedTime = Math.max(appliedTime, end - 1);
-        return hasTicks();
+        // The last bars of a history close without a signal.
+        return hasTicks() && (version < 5 || sequence > 0);
     }
 
     /**
@@ -271,42 +495,12 @@ public final class InstrumentState {
         return end > Long.MAX_VALUE - delay ? Long.MAX_VALUE : end + delay;
     }
 
-    /** Applies a seed that has no sequence. */
-    void applyUnsequenced(long time, long price, long size, int flags) {
-        if (isValid(time, price, size) && dispatch(time, price, size, flags).isApplied()) {
-            newestTime = Math.max(newestTime, time);
-            appliedTime = time;
-        }
-    }
-
-    /** A state of the same instrument with the same bar series, but without ticks. */
-    InstrumentState emptyCopy() {
-        InstrumentState copy = new InstrumentState(instrument, rules, calendar);
-        copy.bars.request(bars.requested(), copy.scale());
-        return copy;
-    }
-
-    /** Takes what this state lacks from an {@link #emptyCopy} with older ticks, which must not be used afterwards. */
-    void adopt(InstrumentState past) {
-        units.cover(past.units);
-        past.units.cover(units);
-        bars.adopt(past.bars, firstLiveTrade);
-        trades.session().adopt(past.trades.session(), firstLiveTrade);
-    }
-
     /** The end of the latest tick's date. A state that only has mids cannot be continued with bars. */
     public long sessionEnd() {
         if (source == Source.MIDS) {
             return Long.MAX_VALUE;
         }
         return newestTime < 0 ? 0 : calendar.hours().at(newestTime).end();
-    }
-
-    /** The last price, or NaN if there is none. */
-    double approximatePrice() {
-        return trades.ticks().size() == 0
-                ? Double.NaN
-                : trades.ticks().newestPrice() / StrictMath.pow(10, scale().price());
     }
 
     private static boolean isValid(long time, long price, long size) {
@@ -323,7 +517,11 @@ public final class InstrumentState {
         if (kind == TickFlags.SPLIT && (units.hasSplit(time, price, size) || isSeededSplit(time, price, size))) {
             return TickOutcome.TOO_LATE;
         }
-        if (isTooLate(kind, time) && (kind != TickFlags.TRADE || (flags & TickFlags.CORRECTION) == 0)) {
+        if (version >= 5 && kind == TickFlags.TRADE && !derived) {
+            if (!admitsTrade(time, flags)) {
+                return defer();
+            }
+        } else if (isTooLate(kind, time) && (kind != TickFlags.TRADE || (flags & TickFlags.CORRECTION) == 0)) {
             return TickOutcome.TOO_LATE;
         }
         if (kind == TickFlags.SPLIT) {
@@ -333,13 +531,25 @@ public final class InstrumentState {
             return TickOutcome.INVALID;
         }
         TickOutcome outcome = switch (kind) {
-            case TickFlags.TRADE -> trade(time, units.price(), units.size(), ofNewTrade(time, units.size(), flags));
+            case TickFlags.TRADE ->
+                trade(time, units.price(), units.size(), ofNewTrade(time, units.size(), flags), null);
             case TickFlags.BID, TickFlags.ASK -> quote(time, units.price(), units.size(), flags);
             case TickFlags.CANCEL -> cancel(new ScaledTrade(time, units.price(), units.size(), flags));
             case TickFlags.DIVIDEND -> dividend(units.price());
             default -> TickOutcome.INVALID;
         };
         return units.wasRounded() && outcome.isApplied() ? TickOutcome.ROUNDED : outcome;
+    }
+
+    /**
+     * A late trade of the current date counts immediately. Only the history knows if it opened or closed an old bar.
+     */
+    private boolean admitsTrade(long time, int flags) {
+        if (!isTooLate(TickFlags.TRADE, time) || (flags & TickFlags.CORRECTION) != 0) {
+            return time >= barsUntil;
+        }
+        stale |= TickFlags.setsLast(flags) && trades.ticks().hasDropped(time);
+        return time >= Math.max(barsUntil, calendar.hours().at(newestTrade).start());
     }
 
     /** Whether the seeds had this split, which a file of daily bars places at the start of its date. */
@@ -359,7 +569,9 @@ public final class InstrumentState {
         };
     }
 
-    private TickOutcome trade(long time, long price, long size, int flags) {
+    /** @param bar the bar that closes with this price, or null for a trade */
+    private TickOutcome trade(long time, long price, long size, int flags, @Nullable BarRecord bar) {
+        periodMillis = 0;
         if (source == Source.MIDS) {
             trades = new TradeStatistics(rules, calendar);
             useVersion(version);
@@ -370,10 +582,17 @@ public final class InstrumentState {
             boolean setsLast = TickFlags.setsLast(flags) && !held;
             source = setsLast ? Source.TRADES : Source.CONDITIONAL_TRADES;
         }
-        if (!barsOnly && trades.add(time, price, size, flags) && quotes != null) {
+        if (bar != null && !barsOnly) {
+            trades.session().addBeforeClose(bar, flags);
+        }
+        if (keepsTicks) {
+            trades.session().add(time, price, size, flags);
+        } else if (!barsOnly && trades.add(time, price, size, flags) && quotes != null) {
             quotes.tradedAt(time);
         }
-        if (isTooLate(TickFlags.TRADE, time)) {
+        if (bar != null) {
+            bars.merge(bar, flags);
+        } else if (isTooLate(TickFlags.TRADE, time)) {
             bars.insert(new ScaledTrade(time, price, size, flags), trades);
         } else {
             bars.add(time, price, size, flags);
@@ -422,7 +641,7 @@ public final class InstrumentState {
         if (amount <= 0) {
             return TickOutcome.INVALID;
         }
-        trades.session().previous().dividend(amount);
+        trades.session().previous().dividend(0, amount);
         return TickOutcome.HELD;
     }
 
@@ -530,11 +749,23 @@ public final class InstrumentState {
         } else if (snapshot.isLoading() && newestTrade >= 0) {
             firstLiveTrade = 0;
         }
+        transferHistory(snapshot);
         units.transfer(snapshot);
         trades.transfer(snapshot);
         bars.transfer(snapshot, units.scale(), saved);
         if (snapshot.flag("whether there are quotes", quotes != null)) {
             quotes().transfer(snapshot);
+        }
+    }
+
+    private void transferHistory(Snapshot snapshot) {
+        if (snapshot.since(5)) {
+            revision = snapshot.number("revision", revision);
+            stale = snapshot.flag("whether the state is stale", stale);
+            barsUntil = snapshot.number("bars until", barsUntil);
+            periodMillis = snapshot.number("period", periodMillis);
+            adjustedUntil = snapshot.number("adjusted until", adjustedUntil);
+            snapshot.numbers("latest actions", actions, 0, actions.length);
         }
     }
 }

@@ -40,13 +40,13 @@ final class Precision {
         }
         int change = target - extra;
         extra = target;
-        largest = Math.max(shift(largest, change), Math.abs(convert(value, valueExtra)));
+        largest = Math.max(Decimals.shift(largest, change), Math.abs(convert(value, valueExtra)));
         return change;
     }
 
     /** An admitted value in the current units, rounded half even. */
     long convert(long value, int valueExtra) {
-        return shift(value, extra - valueExtra);
+        return Decimals.shift(value, extra - valueExtra);
     }
 
     /** Notes that all values were multiplied. */
@@ -58,12 +58,6 @@ final class Precision {
         return digits <= 0
                 || value == 0
                 || (digits <= Decimals.MAX_POWER && Math.abs(value) <= Instrument.MAX_PRICE / Decimals.power(digits));
-    }
-
-    private static long shift(long value, int digits) {
-        return digits >= 0 && digits <= Decimals.MAX_POWER
-                ? value * Decimals.power(digits)
-                : Ratio.powerOfTen(digits).times(value);
     }
 
     void transfer(Snapshot snapshot) {

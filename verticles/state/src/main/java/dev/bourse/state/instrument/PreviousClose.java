@@ -1,9 +1,9 @@
 package dev.bourse.state.instrument;
 
 import dev.bourse.market.arithmetic.Ratio;
-import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.KnownPrices;
 import dev.bourse.state.bar.Ohlc;
@@ -14,13 +14,16 @@ import dev.bourse.state.bar.ScaledTrade;
  * trades of that session update it. Used by one thread.
  */
 final class PreviousClose {
-    private static final long MINUTE = 60_000;
 
     private final Ohlc prices = new Ohlc();
     private long start;
     private long dividends;
     /** The dividends since the last price. They are not subtracted yet, because that price still includes them. */
     private long newDividends;
+    /** The venue's previous close, which waits for the next price too. */
+    private long official = StateField.ABSENT;
+    /** Prices before this time do not reflect the pending adjustments. */
+    private long pendingFrom;
 
     /** The price, or {@link StateField#ABSENT} in the first session. */
     long price() {
@@ -38,21 +41,6 @@ final class PreviousClose {
         }
     }
 
-    /** Takes an imported close of a later session, or one that corrects an earlier import or a feed outage. */
-    void adopt(PreviousClose imported, boolean seeded, RegularHours hours) {
-        if (imported.start > start || (imported.start == start && (seeded || missedClose(imported, hours)))) {
-            long pending = seeded || imported.start == start ? dividends : 0;
-            follow(imported.prices, imported.start);
-            dividends = pending;
-        }
-    }
-
-    /** Whether the feed's last trade was before the session's last minute, and the import goes further. */
-    private boolean missedClose(PreviousClose imported, RegularHours hours) {
-        return prices.closeTime()
-                < Math.min(imported.prices.closeTime(), hours.at(start).close() - MINUTE);
-    }
-
     /** Adds a trade from before the present session. */
     void add(long time, long price, int flags) {
         prices.add(time, price, flags);
@@ -66,13 +54,25 @@ final class PreviousClose {
     }
 
     /** Records a dividend. It lowers the previous close only at the next price, so that it never looks like a move. */
-    void dividend(long amount) {
+    void dividend(long from, long amount) {
+        pendingFrom = from;
         newDividends = Math.min(Instrument.MAX_PRICE, newDividends + amount);
     }
 
-    /** Called when the current session has a new last price, which makes pending dividends take effect. */
-    void priced() {
-        if (newDividends != 0) {
+    /** Records the venue's previous close, which includes any dividends. */
+    void override(long from, long price) {
+        pendingFrom = from;
+        official = price;
+    }
+
+    /** Called when the current session has a new last price, which makes pending adjustments take effect. */
+    void priced(long time) {
+        if (official != StateField.ABSENT && time >= pendingFrom) {
+            prices.add(pendingFrom, official, TickFlags.TRADE);
+            official = StateField.ABSENT;
+            dividends = 0;
+            newDividends = 0;
+        } else if (newDividends != 0 && time >= pendingFrom) {
             dividends = Math.min(Instrument.MAX_PRICE, dividends + newDividends);
             newDividends = 0;
         }
@@ -81,6 +81,7 @@ final class PreviousClose {
     /** Multiplies all prices. */
     void adjust(Ratio ratio) {
         prices.adjust(ratio);
+        official = ratio.times(official);
         dividends = ratio.fits(dividends) ? ratio.times(dividends) : 0;
         newDividends = ratio.fits(newDividends) ? ratio.times(newDividends) : 0;
     }
@@ -90,5 +91,9 @@ final class PreviousClose {
         start = snapshot.number("start", start);
         dividends = snapshot.number("dividends", dividends);
         newDividends = snapshot.number("new dividends", newDividends);
+        if (snapshot.since(5)) {
+            official = snapshot.number("official", official);
+            pendingFrom = snapshot.number("pending from", pendingFrom);
+        }
     }
 }

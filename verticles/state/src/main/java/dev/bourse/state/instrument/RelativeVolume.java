@@ -74,22 +74,6 @@ final class RelativeVolume {
                         .allMatch(minute -> today.through(minute + 1) > today.through(minute));
     }
 
-    /**
-     * Takes an imported baseline that has more sessions with minutes, or else more sessions, or corrects a seeded one.
-     */
-    void adopt(RelativeVolume imported, boolean seeded) {
-        if (seeded || imported.coverage() > coverage()) {
-            earlier.clear();
-            earlier.addAll(imported.earlier);
-            stale = true;
-        }
-    }
-
-    private long coverage() {
-        long withMinutes = earlier.stream().filter(CumulativeVolume::hasMinutes).count();
-        return withMinutes > 0 ? SESSIONS + withMinutes : earlier.size();
-    }
-
     /** Adds a session to the baseline. */
     void remember(CumulativeVolume session) {
         if (session.total() > 0 && session.total() != CumulativeVolume.UNKNOWN) {

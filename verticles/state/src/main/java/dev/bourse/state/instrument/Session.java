@@ -2,8 +2,10 @@ package dev.bourse.state.instrument;
 
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.arithmetic.WideSum;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.bar.RegularHours.Day;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
@@ -35,6 +37,9 @@ final class Session {
 
     /** Present while the rules of data version 3 apply. */
     private @Nullable UsualVolume version3;
+
+    /** The date's official bar as a session of its own, if it followed intraday data. */
+    private @Nullable Session official;
 
     private Day day = Day.NONE;
     private long priceCount;
@@ -70,7 +75,7 @@ final class Session {
             return;
         }
         if (TickFlags.setsLast(flags) || (flags & TickFlags.FORM_T) != 0) {
-            previous.priced();
+            previous.priced(time);
         }
         if (day.isRegular(time, flags)) {
             addRegular(time, price, size, flags);
@@ -185,21 +190,53 @@ final class Session {
         }
     }
 
-    /** Takes the previous close and the usual volume from imported history, unless live trades give better ones. */
-    void adopt(Session past, long firstLiveTrade) {
-        if (day.equals(Day.NONE)) {
-            return;
+    /** Adds what the close of a bar does not carry. Call it before the close. */
+    void addBeforeClose(BarRecord bar, int flags) {
+        int conditions = flags & ~(TickFlags.BAR_CLOSE | TickFlags.FORM_T);
+        long time = bar.has(BarRecord.COMPUTED) ? bar.start() : bar.time();
+        add(time, bar.open(), 0, conditions | BarPrice.OPEN.flags());
+        add(time, bar.high(), 0, conditions | BarPrice.HIGH.flags());
+        add(time, bar.low(), 0, conditions | BarPrice.LOW.flags());
+        if (day.isRegular(time, flags)) {
+            trades += bar.trades();
+            if (bar.has(BarRecord.HAS_TURNOVER)) {
+                BigInteger turnover = bar.turnoverUnits();
+                notional.add(WideSum.carries(turnover), turnover.longValue());
+                notional.addProduct(bar.close(), -bar.volume());
+            }
+            if (bar.has(BarRecord.COMPUTED) && bar.trades() > 1) {
+                // The minute may still be forming.
+                relative.add(time, 0, 0);
+            }
         }
-        if (past.day.end() <= day.start()) {
-            past.begin(day.start());
+    }
+
+    /** Takes the prices and totals from the date's official bar. The intraday columns keep following the trades. */
+    void override(BarRecord bar, int flags) {
+        official = new Session(hours, keptTrades);
+        official.addBeforeClose(bar, flags);
+        official.add(bar.time(), bar.close(), bar.volume(), flags | BarPrice.CLOSE.flags());
+        if (!bar.has(BarRecord.HAS_TURNOVER)) {
+            official.notional.clear();
         }
-        boolean firstLiveDate = firstLiveTrade >= day.start();
-        previous.adopt(past.previous, firstLiveDate, hours);
-        relative.adopt(past.relative, firstLiveDate);
+    }
+
+    private void writeOfficial(Session bar, long[] record, int at) {
+        if (bar.trades > 0) {
+            record[at + StateField.SESSION_TRADES.ordinal()] = bar.trades;
+        }
+        if (price(postmarket) == StateField.ABSENT) {
+            record[at + StateField.LAST.ordinal()] = bar.range.close();
+        }
+    }
+
+    private Ohlc sessionPrices() {
+        return official == null ? range : official.range;
     }
 
     private void begin(long time) {
-        previous.follow(range, day.start());
+        previous.follow(sessionPrices(), day.start());
+        official = null;
         minutes.clear();
         recent.clear();
         day = hours.at(time);
@@ -219,6 +256,9 @@ final class Session {
 
     /** Multiplies all prices and sizes. */
     void adjust(Ratio ofPrices, Ratio ofSizes) {
+        if (official != null) {
+            official.adjust(ofPrices, ofSizes);
+        }
         range.adjust(ofPrices);
         previous.adjust(ofPrices);
         minutes.adjust(ofPrices, ofSizes);
@@ -253,18 +293,22 @@ final class Session {
 
     /** Writes the session's prices and totals into a record that has its decimals. */
     void write(long[] record, int at) {
-        record[at + StateField.SESSION_OPEN.ordinal()] = range.open();
-        record[at + StateField.SESSION_HIGH.ordinal()] = range.high();
-        record[at + StateField.SESSION_LOW.ordinal()] = range.low();
-        if (volume.fitsLong()) {
-            record[at + StateField.SESSION_VOLUME.ordinal()] = volume.longValue();
+        record[at + StateField.SESSION_OPEN.ordinal()] = sessionPrices().open();
+        record[at + StateField.SESSION_HIGH.ordinal()] = sessionPrices().high();
+        record[at + StateField.SESSION_LOW.ordinal()] = sessionPrices().low();
+        WideSum total = official == null || official.boundedVolume() == 0 ? volume : official.volume;
+        if (total.fitsLong()) {
+            record[at + StateField.SESSION_VOLUME.ordinal()] = total.longValue();
         } else {
-            StateDecimals.putVolume(volume.value(), record, at);
+            StateDecimals.putVolume(total.value(), record, at);
         }
         record[at + StateField.SESSION_TRADES.ordinal()] = trades;
+        if (official != null) {
+            writeOfficial(official, record, at);
+        }
         record[at + StateField.PREVIOUS_CLOSE.ordinal()] = previous.price();
         record[at + StateField.BREAKOUT_MINUTES.ordinal()] = minutes.breakoutMinutes();
-        record[at + StateField.SESSION_CLOSE.ordinal()] = range.close();
+        record[at + StateField.SESSION_CLOSE.ordinal()] = sessionPrices().close();
         record[at + StateField.PREMARKET_PRICE.ordinal()] = price(premarket);
         record[at + StateField.PREMARKET_VOLUME.ordinal()] = premarket == null ? StateField.ABSENT : premarket.volume();
         record[at + StateField.POSTMARKET_PRICE.ordinal()] = price(postmarket);
@@ -288,8 +332,9 @@ final class Session {
 
     /** Writes the session's averages, multiplied by {@code fine}. */
     void writeAverages(long fine, long[] record, int at) {
-        boolean hasVolume = volume.longValue() > 0 || !volume.fitsLong();
-        record[at + StateField.SESSION_VWAP.ordinal()] = hasVolume ? notional.average(volume, fine) : StateField.ABSENT;
+        Session totals = official == null || official.notional.compare(0) == 0 ? this : official;
+        record[at + StateField.SESSION_VWAP.ordinal()] =
+                totals.boundedVolume() > 0 ? totals.notional.average(totals.volume, fine) : StateField.ABSENT;
         record[at + StateField.AVERAGE_SESSION.ordinal()] =
                 priceCount > 0 ? prices.average(priceCount, fine) : StateField.ABSENT;
     }
@@ -319,6 +364,10 @@ final class Session {
         }
         if (snapshot.flag("whether there is a post-market", postmarket != null)) {
             extendedHoursAt(day.close()).transfer(snapshot);
+        }
+        if (snapshot.since(5) && snapshot.flag("whether there is an official bar", official != null)) {
+            official = official == null ? new Session(hours, keptTrades) : official;
+            official.transfer(snapshot);
         }
     }
 }

@@ -15,6 +15,8 @@ public enum TickOutcome {
      * the next price.
      */
     HELD,
+    /** It changes earlier data, so it takes effect when the instrument is recomputed from the history. */
+    DEFERRED,
     /** A cancel that was dropped because there is no such trade. */
     UNMATCHED,
     /**

@@ -146,6 +146,12 @@ final class TickRing {
         return next();
     }
 
+    /** Notes that the trades up to this time are only known as bars. */
+    void lacksTradesUntil(long time) {
+        newestDropped = Math.max(newestDropped, time);
+        droppedIsExact = false;
+    }
+
     /** Whether a tick with this time may have been dropped. */
     boolean hasDropped(long time) {
         return time <= newestDropped;

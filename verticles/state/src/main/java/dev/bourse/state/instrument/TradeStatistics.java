@@ -26,7 +26,7 @@ final class TradeStatistics implements KnownPrices {
     private final ExponentialAverage shortAverage;
     private final ExponentialAverage longAverage;
     private final Lookback[] lookbacks;
-    private final Session session;
+    private Session session;
 
     TradeStatistics(StateRules rules, MarketCalendar calendar) {
         this.capacity = rules.ticks();
@@ -40,6 +40,11 @@ final class TradeStatistics implements KnownPrices {
 
     TickRing ticks() {
         return ticks;
+    }
+
+    /** Empties the session for a warm-up, but keeps the trades. */
+    void restartSession(MarketCalendar calendar) {
+        session = new Session(calendar.hours(), this);
     }
 
     Session session() {

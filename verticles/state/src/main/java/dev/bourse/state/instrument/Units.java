@@ -2,6 +2,7 @@ package dev.bourse.state.instrument;
 
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.arithmetic.WideSum;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
@@ -116,11 +117,24 @@ final class Units {
         admit(decimals - instrument.priceDecimals(), sizes.extra());
     }
 
-    /** Chooses decimals that also suit all values of another state of the instrument. */
-    void cover(Units other) {
-        price = other.prices.largest();
-        size = other.sizes.largest();
-        admit(other.prices.extra(), other.sizes.extra());
+    /** Converts a bar or an amount. One from before the last split is adjusted. */
+    BarRecord convert(BarRecord given) {
+        BarRecord bar = given.time() < splitTime ? given.adjustedFor(lastSplit().orElseThrow(), scale) : given;
+        price = Math.max(
+                Math.max(Math.abs(bar.high()), Math.abs(bar.low())),
+                Math.max(Math.abs(bar.open()), Math.abs(bar.close())));
+        size = bar.volume();
+        rounded = false;
+        admit(bar.priceDecimals() - instrument.priceDecimals(), bar.sizeDecimals() - instrument.sizeDecimals());
+        return bar.in(scale);
+    }
+
+    /** Sets the latest split of a history that is already adjusted for it. */
+    void lastSplit(Optional<Split> split) {
+        split.ifPresent(any -> refinePrices(Split.PRICE_DECIMALS));
+        splitTime = split.map(last -> last.time() / 1_000).orElse(-1L);
+        newShares = split.map(Split::newShares).orElse(1L);
+        oldShares = split.map(Split::oldShares).orElse(1L);
     }
 
     Optional<Split> lastSplit() {

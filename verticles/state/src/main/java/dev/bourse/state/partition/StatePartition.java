@@ -1,7 +1,11 @@
 package dev.bourse.state.partition;
 
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.BarValues;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
@@ -16,18 +20,21 @@ import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.bar.DetachedSeries;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.derived.ClosingPrices;
-import dev.bourse.state.instrument.Backfill;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The states of one partition's instruments. Used by one thread, except for {@link #counts()}. */
@@ -38,7 +45,7 @@ public final class StatePartition {
     private static final int TOPIC_HEARTBEATS = (int) (InstrumentState.TOPIC_MILLIS / 1_000);
 
     /** Engines see the last 64 bars of an instrument's seeds, so they begin the live feed in the right class. */
-    private static final int CLASSIFIED_SEED_TICKS = 4 * 64;
+    private static final int CLASSIFIED_BARS = 64;
 
     private final int partition;
     private final Partitions partitions;
@@ -218,6 +225,27 @@ public final class StatePartition {
         return changed != null;
     }
 
+    /** The same for a bar or a corporate action. */
+    public boolean apply(long epoch, int instrument, long sequence, BarRecord bar, long[] record) {
+        InstrumentState changed = change(epoch, instrument, sequence, bar);
+        if (changed != null) {
+            changed.writeWithoutTimeAverages(record, 0);
+            closes.add(changed, flagsOf(bar), record, 0);
+        }
+        return changed != null;
+    }
+
+    private static int flagsOf(BarRecord bar) {
+        return bar.kind().isBar() ? BarPrice.CLOSE.flags() | (bar.flags() & BarRecord.CONDITIONS) : TickFlags.SPLIT;
+    }
+
+    /** The number of bars of each size that a warm-up needs for the indicators. */
+    public Map<String, Integer> lookbacks() {
+        return Stream.concat(rules.bars().indicators().stream(), requested.stream())
+                .filter(input -> input.size().isMultipleOf(BarSize.MINUTE))
+                .collect(Collectors.toMap(input -> input.size().toString(), input -> input.lookback() + 2, Math::max));
+    }
+
     /** What became of the last tick of a known instrument. */
     public TickOutcome lastOutcome() {
         return lastOutcome;
@@ -238,33 +266,12 @@ public final class StatePartition {
             return applySeeds(ticks, number);
         }
         Records records = new Records(ticks.size(), number);
-        long epoch = ticks.header().epoch();
         boolean closesByTime = !requested.isEmpty() || stride > layout.firstIndicatorColumn();
         for (int i = 0; i < ticks.size(); i++) {
-            int instrument = ticks.instrument(i);
             if (ticks.flags(i) == TickFlags.TOPIC_WATERMARK) {
-                closeBarsOf(state(instrument), ticks.time(i) + 1, records);
-                continue;
-            }
-            if (closesByTime) {
-                closeBarsOf(state(instrument), ticks.time(i), records);
-            }
-            InstrumentState changed = change(
-                    epoch, instrument, ticks.sequence(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i));
-            if (changed != null) {
-                // A topic's value ends an interval, so it is a close like the last tick of a bar.
-                boolean topic = closesByOwnTicks(changed);
-                if (topic) {
-                    changed.closeBars(ticks.time(i) + 1);
-                }
-                int at = records.add(changed, topic || TickFlags.closesBar(ticks.flags(i)));
-                if (version >= 4 || TickFlags.kind(ticks.flags(i)) != TickFlags.CANCEL) {
-                    closes.add(changed, ticks.flags(i), records.values, at);
-                }
-                if (closesByTime && !topic) {
-                    changed.arrivedAt(watermark);
-                    nextClose = Math.min(nextClose, changed.closingWatermark());
-                }
+                closeBarsOf(state(ticks.instrument(i)), ticks.time(i) + 1, records);
+            } else {
+                apply(ticks, i, closesByTime, records);
             }
         }
         if (closesByTime) {
@@ -277,6 +284,35 @@ public final class StatePartition {
         return records.applied();
     }
 
+    private void apply(TickBatch ticks, int i, boolean closesByTime, Records records) {
+        BarRecord bar = (BarRecord) ticks.payload(i);
+        if (closesByTime) {
+            // Extended hours can follow an official daily bar.
+            closeBarsOf(
+                    state(ticks.instrument(i)),
+                    bar != null && bar.kind() == BarRecord.Kind.DAILY ? bar.start() : ticks.time(i),
+                    records);
+        }
+        InstrumentState changed = change(ticks, i);
+        if (changed == null) {
+            return;
+        }
+        int flags = bar == null ? ticks.flags(i) : flagsOf(bar);
+        // A topic's value ends an interval, so it is a close like a bar.
+        boolean topic = closesByOwnTicks(changed);
+        if (topic) {
+            changed.closeBars(ticks.time(i) + 1);
+        }
+        int at = records.add(changed, topic || TickFlags.closesBar(flags));
+        if (version >= 4 || TickFlags.kind(flags) != TickFlags.CANCEL) {
+            closes.add(changed, flags, records.values, at);
+        }
+        if (closesByTime && !topic) {
+            changed.arrivedAt(watermark);
+            nextClose = Math.min(nextClose, changed.closingWatermark());
+        }
+    }
+
     /** A derived topic can be far behind the feeds' watermark, as in a replay or after a failover. */
     private boolean closesByOwnTicks(InstrumentState state) {
         return state.isDerived() && version >= 4;
@@ -284,40 +320,36 @@ public final class StatePartition {
 
     private Applied applySeeds(TickBatch seeds, long number) {
         Records records = new Records(0, number);
-        int from = 0;
-        while (from < seeds.size()) {
-            int to = seeds.endOfInstrument(from);
+        for (int from = 0; from < seeds.size(); from = seeds.endOfInstrument(from)) {
             InstrumentState state = state(seeds.instrument(from));
-            if (state != null && seeds.sequence(from) != 0) {
-                seed(state, seeds, from, to, records);
-            } else if (state != null && Backfill.apply(state, seeds, from, to)) {
-                records.add(state, true);
+            if (state != null) {
+                seed(state, seeds, from, records);
+                changedBy[partitions.slot(state.id())] = number;
+                nextClose = Math.min(nextClose, state.closingWatermark());
             }
-            from = to;
         }
         counts.publish(missing);
         return records.applied();
     }
 
-    private void seed(InstrumentState state, TickBatch seeds, int from, int to, Records records) {
-        for (int i = from; i < to; i++) {
-            int flags = seeds.flags(i);
-            boolean changed = change(
-                            seeds.header().epoch(),
-                            state.id(),
-                            seeds.sequence(i),
-                            seeds.time(i),
-                            seeds.price(i),
-                            seeds.size(i),
-                            flags)
-                    != null;
-            if (changed && to - i <= CLASSIFIED_SEED_TICKS) {
+    private void seed(InstrumentState state, TickBatch seeds, int from, Records records) {
+        IntConsumer seeded = barsLeft -> {
+            if (barsLeft <= CLASSIFIED_BARS) {
                 int at = records.add(state, false);
                 StateDecimals.markSeed(records.values, at);
             }
+        };
+        if (seeds.payload(from) instanceof WarmUp warmUp) {
+            state.warmUp(warmUp, seeds, from, seeded);
+            return;
+        }
+        // Version 4 logged seeds as ticks. The warm-up after the version switch replaces those without a sequence.
+        for (int i = from, to = seeds.endOfInstrument(from); i < to && seeds.sequence(i) != 0; i++) {
+            if (change(seeds, i) != null) {
+                seeded.accept(Math.ceilDiv(to - i, BarPrice.values().length));
+            }
         }
         state.arrivedAt(watermark);
-        nextClose = Math.min(nextClose, state.closingWatermark());
     }
 
     private void closeByWatermark(Records records) {
@@ -504,8 +536,33 @@ public final class StatePartition {
             counts.countUnknown();
             return null;
         }
-        long missingBefore = state.missing();
-        TickOutcome outcome = state.apply(epoch, sequence, time, price, tickSize, flags);
+        return count(state, state.missing(), state.apply(epoch, sequence, time, price, tickSize, flags));
+    }
+
+    private @Nullable InstrumentState change(long epoch, int instrument, long sequence, BarRecord bar) {
+        InstrumentState state = state(instrument);
+        if (state == null) {
+            counts.countUnknown();
+            return null;
+        }
+        return count(state, state.missing(), state.apply(epoch, sequence, bar));
+    }
+
+    private @Nullable InstrumentState change(TickBatch ticks, int i) {
+        long epoch = ticks.header().epoch();
+        return ticks.payload(i) instanceof BarRecord bar
+                ? change(epoch, ticks.instrument(i), ticks.sequence(i), bar)
+                : change(
+                        epoch,
+                        ticks.instrument(i),
+                        ticks.sequence(i),
+                        ticks.time(i),
+                        ticks.price(i),
+                        ticks.size(i),
+                        ticks.flags(i));
+    }
+
+    private @Nullable InstrumentState count(InstrumentState state, long missingBefore, TickOutcome outcome) {
         missing += state.missing() - missingBefore;
         counts.count(outcome);
         lastOutcome = outcome;
