@@ -8424,6 +8424,7 @@ components:
       properties:
         lines: {type: integer, format: int64, description: Lines that were read}
         accepted: {type: integer, format: int64}
+        corrected: {type: integer, format: int64, description: Accepted lines that change earlier data}
         repeated: {type: integer, format: int64, description: Duplicates of earlier lines}
         rejected: {type: integer, format: int64}
         lastSequence: {type: integer, format: int64, description: Last sequence of the vendor}

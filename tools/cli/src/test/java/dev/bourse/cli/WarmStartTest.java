@@ -2,19 +2,27 @@ package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.history.query.ImportedSeeds;
+import dev.bourse.history.record.BatchRows;
+import dev.bourse.history.record.RowBuilder;
+import dev.bourse.history.storage.BarReader;
+import dev.bourse.history.storage.BarStore;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.Journal;
+import dev.bourse.history.storage.ParquetFiles;
+import dev.bourse.history.table.HistoryTable;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.WarmUp;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateField;
-import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.platform.bus.SeedRequest;
+import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.StateOptions;
@@ -51,6 +59,7 @@ class WarmStartTest {
     private Path folder;
 
     private StatePartition partition = partitionOf("us-equities");
+    private final RowBuilder recorded = new RowBuilder();
     private long sequence;
 
     @ParameterizedTest
@@ -79,6 +88,8 @@ class WarmStartTest {
         importFile(THREE_DAYS, "continuous");
         seed("2024-03-06T19:00");
         trade("2024-03-06T19:00", 110, 1);
+        assertThat(partition.require(0).revision()).isEqualTo(WarmUp.STALE);
+        seed("2024-03-06T19:00");
         assertThat(price(StateField.LAST)).isEqualByComparingTo("110");
 
         trade("2024-03-07T10:00", 111, 1);
@@ -92,12 +103,13 @@ class WarmStartTest {
         importFile(THREE_DAYS, "continuous");
 
         StateBatch backfilled = seed("2024-03-07T10:00");
-        assertThat(backfilled.size()).isOne();
-        assertThat(backfilled.isSeed()).isFalse();
+        assertThat(backfilled.isSeed()).as("a first warm-up is silent").isTrue();
         assertThat(indicator()).isEqualByComparingTo("102");
 
         importFile(THREE_DAYS.replace("101,104,", "101,101,"), "continuous");
-        seed("2024-03-07T10:00");
+        assertThat(seed("2024-03-07T10:00").size())
+                .as("engines do not see a correction")
+                .isZero();
         trade("2024-03-07T10:01", 106, 3);
 
         assertThat(indicator()).isEqualByComparingTo("101");
@@ -128,16 +140,15 @@ class WarmStartTest {
     void aLiveSplitAppliesToALateImportUnlessItIsAdjusted(int priceAfter) throws Exception {
         tick("2024-03-07T04:00", 2, 1, TickFlags.SPLIT);
         trade("2024-03-07T10:00", priceAfter, 1);
-        importFile(THREE_DAYS, "continuous");
+        importFile(THREE_DAYS, "continuous", priceAfter == 104 ? "2024-03-07" : "2024-03-06");
         seed("2024-03-07T10:00");
 
         assertThat(price(StateField.PREVIOUS_CLOSE)).isEqualByComparingTo(BigDecimal.valueOf(priceAfter));
     }
 
     @ParameterizedTest
-    @CsvSource({"12:00,104", "15:59,103"})
-    void anImportRepairsThePreviousCloseOfADayOnWhichTheFeedStopped(String lastTrade, String expected)
-            throws Exception {
+    @CsvSource({"12:00,104", "15:59,104"})
+    void anImportedDailyBarOverridesTheTradesOfItsDate(String lastTrade, String expected) throws Exception {
         trade("2024-03-06T" + lastTrade, 103, 1);
         trade("2024-03-07T10:00", 105, 1);
         importFile(THREE_DAYS, "us-equities");
@@ -258,6 +269,16 @@ class WarmStartTest {
         return created;
     }
 
+    private void importFile(String csv, String calendar, String adjustedUntil) throws IOException {
+        Command.bourse(
+                "history",
+                "import",
+                Files.writeString(folder.resolve("past.csv"), csv).toString(),
+                "--calendar=" + calendar,
+                "--adjusted-until=" + adjustedUntil,
+                "--folder=" + folder.resolve("history"));
+    }
+
     private void importFile(String csv, String calendar) throws IOException {
         Path file = Files.writeString(folder.resolve("past.csv"), csv);
         Command.bourse(
@@ -268,20 +289,26 @@ class WarmStartTest {
                 "--folder=" + folder.resolve("history"));
     }
 
-    /** Seeds a new instrument, or backfills one with ticks. The state then passes through a checkpoint. */
+    /** Computes the state from the history before a time. The state then passes through a checkpoint. */
     private StateBatch seed(String before) throws IOException, SQLException {
-        TickBatchBuilder numbered = new TickBatchBuilder(Integer.MAX_VALUE);
-        boolean backfill = sequence > 0;
-        try (ImportedSeeds history = new ImportedSeeds(
-                new HistoryFolder(folder.resolve("history")), partition.rules().calendar())) {
-            TickBatch seeds =
-                    history.ticks(new SeedRequest(List.of(new SeedRequest.Item(0, "ACME", 2, 0, millis(before)))));
-            for (int i = 0; i < seeds.size(); i++) {
-                numbered.add(
-                        0, backfill ? 0 : ++sequence, seeds.time(i), seeds.price(i), seeds.size(i), seeds.flags(i), 0);
-            }
+        HistoryFolder history = new HistoryFolder(folder.resolve("history"));
+        TradingCalendar calendar = partition.rules().calendar();
+        TickBatchBuilder seeds = new TickBatchBuilder(1);
+        try (BarStore store = new BarStore(history, calendar, folder.resolve("work"), 1);
+                Journal journal = Journal.open(history, HistoryTable.TICKS)) {
+            journal.append(recorded.lines(), "");
+            journal.roll();
+            recorded.clear();
+            store.convert(new ParquetFiles(history), journal.segment(), 0);
+            BarReader reader = new BarReader(history, store, calendar);
+            reader.rollUp(0);
+            WarmUpRequest.Item item = new WarmUpRequest.Item(
+                    ACME.symbols(), Scale.of(ACME), millis(before) + Math.min(sequence, 1), sequence > 0);
+            seeds.add(0, 0, 0, 0, 0, TickFlags.SEED, 0);
+            seeds.attach(reader.read(new WarmUpRequest(List.of(item), partition.lookbacks(), true, new long[0]))
+                    .getFirst());
         }
-        StateBatch states = apply(numbered);
+        StateBatch states = apply(seeds);
         StateCheckpoint checkpoint = new StateCheckpoint(partition, 0);
         checkpoint.step(Integer.MAX_VALUE);
         partition = new StatePartition(0, partition.partitions(), partition.rules());
@@ -296,6 +323,7 @@ class WarmStartTest {
     private void tick(String time, long price, long size, int flags) {
         TickBatchBuilder ticks = new TickBatchBuilder(1);
         ticks.add(0, ++sequence, millis(time), price, size, flags, 0);
+        new BatchRows(recorded).addTick(ACME, millis(time) * 1_000, sequence, price, size, flags);
         apply(ticks);
     }
 

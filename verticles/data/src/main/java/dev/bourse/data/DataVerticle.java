@@ -5,6 +5,7 @@ import dev.bourse.data.feed.ConfiguredFeeds;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.RegistryInstruments;
 import dev.bourse.data.resume.PartitionRecovery;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import dev.bourse.platform.telemetry.Health;
@@ -12,6 +13,7 @@ import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +67,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         this.lostLogDetector = new LostLogDetector(node, logMetrics);
         this.batchers = new PartitionBatchers(node.partitions(), () -> context.runOnContext(idle -> flush()));
         this.claims = new SymbolClaims(node);
-        this.warmStart = new WarmStart(node, pipelines.values());
+        this.warmStart = new WarmStart(node, pipelines.values(), this::addImported);
         this.feeds = new RunningFeeds(node, batchers, claims, options.whenFull(), options.lateness());
         this.instruments = new RegistryInstruments(
                 node.instruments(),
@@ -163,6 +165,20 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
                 .mapEmpty();
     }
 
+    /** Imported symbols become instruments, unless the feeds or a universe file list those. */
+    private Future<?> addImported(Collection<String> symbols) {
+        boolean open =
+                listed.isEmpty() && instruments.mayAdd() && feeds.all().stream().anyMatch(Feed::isForVendors);
+        List<String> unknown = symbols.stream()
+                .filter(symbol -> open
+                        && !Instrument.isDerived(symbol)
+                        && instruments.find(symbol).isEmpty())
+                .toList();
+        return unknown.isEmpty()
+                ? Future.succeededFuture()
+                : instruments.addAll(() -> unknown).compose(added -> addImported(unknown));
+    }
+
     List<String> universeWarnings() {
         return universeWarnings;
     }
@@ -215,7 +231,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     private Future<Void> startPipeline(int partition, long epoch, PartitionRecovery recovery) {
         PartitionPipeline pipeline = new PartitionPipeline(
                 node, partition, epoch, options.with(feeds.all()), recovery, counters, logMetrics, this);
-        pipeline.batcher().seedHandler(() -> context.runOnContext(idle -> warmStart.wake()));
+        pipeline.batcher().warmUps().resume(recovery.after(), () -> context.runOnContext(idle -> warmStart.schedule()));
         pipelines.put(partition, pipeline);
         batchers.open(partition, pipeline.batcher());
         // Ticks may flow before receivers reach the sender, since receivers can read them from the log.

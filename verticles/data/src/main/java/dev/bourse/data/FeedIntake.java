@@ -7,6 +7,7 @@ import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.TickIntake;
 import dev.bourse.data.tick.LiveTick;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.platform.time.Clock;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -67,6 +68,24 @@ final class FeedIntake implements TickIntake {
     }
 
     @Override
+    public Result offer(int instrument, BarRecord record) {
+        return offer(instrument, record, false);
+    }
+
+    private Result offer(int instrument, BarRecord record, boolean isCorrection) {
+        PartitionBatcher batcher = batchers.batcherOf(instrument);
+        if (batcher == null) {
+            return Result.NOT_OWNED;
+        }
+        if (claims.claim(feed, instrument) && !batcher.offer(instrument, record, isCorrection, now())) {
+            refused = true;
+            return Result.FULL;
+        }
+        batchers.markDirty(batchers.partitionOf(instrument));
+        return Result.ACCEPTED;
+    }
+
+    @Override
     public Result admit(LiveTick tick, Consumer<RecordVerdict> outcome) {
         PartitionBatcher batcher = batchers.batcherOf(tick.instrument());
         if (batcher == null) {
@@ -76,7 +95,9 @@ final class FeedIntake implements TickIntake {
                 ? batcher.recent().check(tick, latenessMillis)
                 : RecordVerdict.OTHER_FEED;
         if (verdict.kind() == RecordVerdict.Kind.ACCEPTED) {
-            Result result = offer(tick);
+            Result result = tick.record() == null
+                    ? offer(tick)
+                    : offer(tick.instrument(), tick.record(), verdict != RecordVerdict.ACCEPTED);
             if (result != Result.ACCEPTED) {
                 return result;
             }

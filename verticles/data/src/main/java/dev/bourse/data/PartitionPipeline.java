@@ -2,18 +2,16 @@ package dev.bourse.data;
 
 import dev.bourse.data.batch.BatcherCounters;
 import dev.bourse.data.batch.PartitionBatcher;
+import dev.bourse.data.batch.WarmUpQueue;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PartitionMark;
 import dev.bourse.data.resume.PartitionRecovery;
 import dev.bourse.data.resume.PublishWindow;
-import dev.bourse.market.message.TickBatch;
-import dev.bourse.platform.bus.SeedRequest;
 import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.eventbus.Message;
-import io.vertx.core.eventbus.MessageConsumer;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +22,6 @@ import java.util.function.Function;
 final class PartitionPipeline implements LoggedSender.Owner {
     private static final long DRAIN_CHECK_MILLIS = 10;
 
-    /** The name under which the seeded history revision is stored among the feed positions. */
-    private static final String SEEDS = "seeds";
-
     private final Node node;
     private final int partition;
     private List<Feed> feeds;
@@ -34,7 +29,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
     private final TickSender sender;
     private final PartitionBatcher batcher;
     private final DerivedTickReceiver derived;
-    private final MessageConsumer<Object> reseeding;
+
     /** Positions of the feeds at the previous owner. */
     private final Map<String, FeedPosition> resumed = new HashMap<>();
     /** Positions of the feeds at their release. */
@@ -92,9 +87,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
                 counters);
         batcher.resume(recovery.sequences(), recovery.watermark());
         batcher.restore(recovery.recent());
-        batcher.seeds()
-                .resume(recovery.position(SEEDS).orElse(FeedPosition.START).mark(SEEDS));
-        this.reseeding = node.vertx().eventBus().consumer(SeedRequest.again(partition), this::reseed);
+
         this.derived = new DerivedTickReceiver(
                 node,
                 partition,
@@ -102,18 +95,8 @@ final class PartitionPipeline implements LoggedSender.Owner {
                 recovery.position(DerivedTickReceiver.NAME).orElse(FeedPosition.START));
     }
 
-    private void reseed(Message<Object> request) {
-        batcher.seeds().resume(0);
-        request.reply(null);
-    }
-
     int partition() {
         return partition;
-    }
-
-    /** See {@link PartitionBatcher#seed}. */
-    void seed(TickBatch ticks) {
-        batcher.seed(ticks, node.clock().nanos());
     }
 
     PartitionBatcher batcher() {
@@ -151,7 +134,12 @@ final class PartitionPipeline implements LoggedSender.Owner {
     }
 
     private Future<Void> acquire(List<Feed> starting, Function<String, Optional<FeedPosition>> position) {
-        batcher.seeds().enable(feeds.stream().anyMatch(Feed::continuesHistory));
+        batcher.warmUps()
+                .mode(feeds.stream()
+                        .filter(Feed::continuesHistory)
+                        .map(feed -> feed.replays() ? WarmUpQueue.Mode.REPLAY : WarmUpQueue.Mode.LIVE)
+                        .min(Comparator.naturalOrder())
+                        .orElse(WarmUpQueue.Mode.OFF));
         Future<Void> ready = Future.succeededFuture();
         for (Feed feed : starting) {
             ready = ready.compose(before -> feed.acquire(partition, position.apply(feed.name())));
@@ -216,7 +204,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
      * @return whether all ticks were sent
      */
     Future<Boolean> release(long timeoutMillis) {
-        closing = Future.join(derived.close(), reseeding.unregister());
+        closing = derived.close();
         return drain(timeoutMillis).onComplete(all -> {
             closing = Future.join(closing, sender.close());
             feeds.forEach(feed -> feed.afterRelease(partition));
@@ -259,9 +247,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
             }
         }
         positions.put(DerivedTickReceiver.NAME, derived.position());
-        if (batcher.seeds().applied() != 0) {
-            positions.put(SEEDS, new FeedPosition(Map.of(SEEDS, batcher.seeds().applied())));
-        }
+
         return positions;
     }
 

@@ -1,10 +1,11 @@
 package dev.bourse.data;
 
-import dev.bourse.data.batch.SeedProgress;
+import dev.bourse.data.batch.WarmUpQueue;
+import dev.bourse.data.batch.WarmUpQueue.Wait;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.TickBatch;
-import dev.bourse.market.snapshot.DataVersion;
-import dev.bourse.platform.bus.SeedRequest;
+import dev.bourse.market.message.Scale;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
@@ -13,175 +14,274 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches seeds from the history group, one request at a time, and passes them to the batchers. If the history is
- * unavailable, live ticks continue without seeds, and are backfilled later. Runs on the data verticle's context.
+ * Logs a warm-up for each instrument that is new, was corrected or imported, or has lost its state. The states know
+ * which ones these are, so nothing is forgotten in a failover. While the history is unavailable, ticks continue without
+ * it. Runs on the data verticle's context.
  */
 final class WarmStart {
     private static final Logger LOG = LoggerFactory.getLogger(WarmStart.class);
-    private static final long REVISION_TIMEOUT_MILLIS = 5_000;
-    private static final long SEEDS_TIMEOUT_MILLIS = 60_000;
+    private static final DeliveryOptions TIMEOUT = new DeliveryOptions().setSendTimeout(5_000);
+    private static final long BUSY_MILLIS = 25;
     private static final long RETRY_MILLIS = 10_000;
-    private static final int MAX_INSTRUMENTS = 256;
+    /** Corrections delay a feed by at most this long in each minute. */
+    private static final long CORRECTION_WAIT_MILLIS = 3_000;
 
-    /** Bounds the memory: at most this many partitions have a response that is not logged yet. */
-    private static final int MAX_QUEUED = 4;
+    private static final long MINUTE_MILLIS = 60_000;
+    private static final int MAX_INSTRUMENTS = 512;
+    /** Live ticks queue behind the warm-ups in the log, so only about 200,000 bars may be waiting there. */
+    private static final long MAX_UNAPPLIED_BYTES = 3_000_000;
 
     private final Node node;
     private final Collection<PartitionPipeline> pipelines;
-    private final Counter seeded;
+    private final Function<Collection<String>, Future<?>> addSymbols;
+    private final Counter logged;
     private final Counter failures;
-    private int instrumentsPerRequest = MAX_INSTRUMENTS / 8;
+    private final Map<String, Long> imports = new HashMap<>();
+    /** Partitions whose states all include the known imports. */
+    private final Set<PartitionPipeline> current = new HashSet<>();
+
+    private long revision;
+    private int instrumentsPerRequest = MAX_INSTRUMENTS / 4;
+    /** Requests continue after this symbol, so that frequent corrections cannot starve others. */
+    private String cursor = "";
+
+    private volatile int pending;
     private boolean busy;
-    private boolean failing;
-    private long retryAt;
+    private long timer = -1;
+    private long retryAt = Long.MIN_VALUE;
+    private long polledAt;
+    private long progressAt;
+    private long waitedMillis;
+
+    private record Due(PartitionPipeline pipeline, Instrument instrument) {}
+
+    /** What the states report in one round. */
+    private static final class Round {
+        private final List<Due> due = new ArrayList<>();
+        private final Map<String, Integer> lookbacks = new HashMap<>();
+        private long unappliedBytes;
+    }
 
     /** @param pipelines a live view of the owned partitions */
-    WarmStart(Node node, Collection<PartitionPipeline> pipelines) {
+    WarmStart(Node node, Collection<PartitionPipeline> pipelines, Function<Collection<String>, Future<?>> addSymbols) {
         this.node = node;
         this.pipelines = pipelines;
-        this.seeded = node.telemetry().counter("data.seed.ticks", "Ticks seeded from the imported history");
-        this.failures = node.telemetry().counter("data.seed.failures", "Failed requests for imported history");
+        this.addSymbols = addSymbols;
+        this.progressAt = node.clock().monotonicMillis();
+        this.logged = node.telemetry().counter("data.warmups", "Instruments that were computed from the history");
+        this.failures = node.telemetry().counter("data.warmup.failures", "Failed warm-up requests to the history");
+        node.telemetry()
+                .gauge("data.warmups.pending", "Instruments waiting to be computed from the history", () -> pending);
     }
 
-    /** Checks for a new import. Called once a second. */
+    /** Call it every second. */
     void poll() {
-        if (pipelines.stream().anyMatch(pipeline -> seeds(pipeline).isActive())) {
-            run();
+        long now = node.clock().monotonicMillis();
+        List<PartitionPipeline> active = pipelines.stream()
+                .filter(pipeline -> queue(pipeline).isActive())
+                .toList();
+        limitWaits(active, now);
+        if (!busy
+                && now >= retryAt
+                && !active.isEmpty()
+                && active.stream().noneMatch(pipeline -> queue(pipeline).hasQueued())) {
+            busy = true;
+            current.retainAll(active);
+            Round round = new Round();
+            request(WarmUpRequest.IMPORTS, revision)
+                    .compose(this::imported)
+                    .compose(added -> Future.join(active.stream()
+                            .map(pipeline -> collect(pipeline, round))
+                            .toList()))
+                    .compose(collected -> fetch(round))
+                    .onFailure(this::failed)
+                    .onComplete(done -> {
+                        busy = false;
+                        active.forEach(this::resume);
+                        schedule();
+                    });
+        }
+        schedule();
+    }
+
+    /** Polls again soon if there is work. */
+    void schedule() {
+        if (timer < 0
+                && (pending > 0
+                        || pipelines.stream()
+                                .map(WarmStart::queue)
+                                .anyMatch(queue -> queue.waiting() != Wait.NONE || queue.hasCorrections()))) {
+            timer = node.vertx().setTimer(BUSY_MILLIS, due -> {
+                timer = -1;
+                poll();
+            });
         }
     }
 
-    /** Continues, because a partition needs seeds or has logged some. */
-    void wake() {
-        if (failing) {
-            skip();
-        } else if (!busy && next().isPresent()) {
-            run();
+    private void limitWaits(List<PartitionPipeline> active, long now) {
+        Set<Wait> waits = new HashSet<>();
+        active.forEach(pipeline -> waits.add(queue(pipeline).waiting()));
+        waitedMillis = now / MINUTE_MILLIS != polledAt / MINUTE_MILLIS
+                ? 0
+                : waitedMillis + (waits.contains(Wait.CORRECTION) ? Math.min(now - polledAt, 10 * BUSY_MILLIS) : 0);
+        polledAt = now;
+        if (!waits.contains(Wait.FIRST_WARM_UP)
+                && active.stream().noneMatch(pipeline -> queue(pipeline).hasCorrections())) {
+            progressAt = now;
+        } else if (now < retryAt || (!busy && now - progressAt > RETRY_MILLIS)) {
+            releaseAll();
+        } else if (waitedMillis > CORRECTION_WAIT_MILLIS && waits.contains(Wait.CORRECTION)) {
+            active.forEach(pipeline -> queue(pipeline).releaseCorrections());
+            active.forEach(this::resume);
         }
     }
 
-    private void run() {
-        if (busy || DataVersion.ofCluster() < 4 || (failing && node.clock().monotonicMillis() < retryAt)) {
-            return;
-        }
-        busy = true;
-        this.<JsonArray>request(SeedRequest.REVISION, new JsonArray(), REVISION_TIMEOUT_MILLIS)
-                .compose(revision -> follow(revision.getLong(0), revision.getLong(1)))
-                .onComplete(
-                        fetched -> {
-                            busy = false;
-                            failing = false;
-                            if (fetched) {
-                                wake();
+    private Future<?> imported(JsonObject symbols) {
+        return addSymbols
+                .apply(symbols.fieldNames())
+                .onSuccess(added -> symbols.fieldNames().forEach(symbol -> {
+                    imports.put(symbol, symbols.getLong(symbol));
+                    revision = Math.max(revision, symbols.getLong(symbol));
+                    current.clear();
+                }));
+    }
+
+    /** A partition whose state does not respond is left to a later round. */
+    private Future<?> collect(PartitionPipeline pipeline, Round round) {
+        WarmUpQueue queue = queue(pipeline);
+        boolean all = !current.contains(pipeline) || queue.waiting() == Wait.FIRST_WARM_UP;
+        return request(Stage.STATES.query(pipeline.partition()), JsonObject.of("op", "revisions", "all", all))
+                .map(state -> {
+                    long unapplied = queue.applied(state.getLong("batch"));
+                    int earlier = round.due.size();
+                    round.unappliedBytes += unapplied;
+                    JsonObject lookbacks = state.getJsonObject("lookbacks");
+                    lookbacks
+                            .fieldNames()
+                            .forEach(size -> round.lookbacks.merge(size, lookbacks.getInteger(size), Math::max));
+                    JsonArray pairs = state.getJsonArray("revisions");
+                    for (int at = 0; at < pairs.size(); at += 2) {
+                        int id = pairs.getInteger(at);
+                        long applied = pairs.getLong(at + 1);
+                        node.instruments().universe().byId(id).ifPresent(instrument -> {
+                            if (instrument.symbols().stream()
+                                    .allMatch(symbol -> applied >= imports.getOrDefault(symbol, 0L))) {
+                                queue.release(id);
+                            } else if (!queue.isUnapplied(id)) {
+                                round.due.add(new Due(pipeline, instrument));
                             }
-                        },
-                        this::failed);
-    }
-
-    /** Completes with whether it has fetched seeds. */
-    private Future<Boolean> follow(long revision, long importEnd) {
-        if (revision == 0) {
-            skip();
-            return Future.succeededFuture(false);
-        }
-        for (PartitionPipeline pipeline : pipelines) {
-            if (seeds(pipeline).isActive()) {
-                seeds(pipeline)
-                        .follow(
-                                revision,
-                                importEnd,
-                                node.instruments().universe().instruments().stream()
-                                        .mapToInt(Instrument::id)
-                                        .filter(id -> node.partitions().of(id) == pipeline.partition()));
-            }
-        }
-        return next().map(pipeline -> fetch(pipeline).map(true)).orElse(Future.succeededFuture(false));
-    }
-
-    /** Waiting live ticks take precedence over backfills. */
-    private Optional<PartitionPipeline> next() {
-        long queued = pipelines.stream()
-                .filter(pipeline -> pipeline.batcher().hasSeeds())
-                .count();
-        return pipelines.stream()
-                .filter(pipeline -> queued < MAX_QUEUED && !pipeline.batcher().hasSeeds())
-                .filter(pipeline -> !seeds(pipeline).next(1).isEmpty())
-                .max(Comparator.comparing(pipeline -> seeds(pipeline).isWaiting()));
-    }
-
-    private Future<TickBatch> fetch(PartitionPipeline pipeline) {
-        SeedProgress progress = seeds(pipeline);
-        List<SeedRequest.Item> items = new ArrayList<>();
-        for (SeedProgress.Need need : progress.next(instrumentsPerRequest)) {
-            node.instruments()
-                    .universe()
-                    .byId(need.instrument())
-                    .ifPresentOrElse(
-                            known -> items.add(new SeedRequest.Item(
-                                    known.id(),
-                                    known.symbol(),
-                                    known.priceDecimals(),
-                                    known.sizeDecimals(),
-                                    need.before())),
-                            () -> progress.done(need.instrument()));
-        }
-        return this.<TickBatch>request(SeedRequest.ADDRESS, new SeedRequest(items).json(), SEEDS_TIMEOUT_MILLIS)
-                .andThen(response -> {
-                    if (response.succeeded() && pipelines.contains(pipeline)) {
-                        accept(pipeline, items, response.result());
+                        });
                     }
+                    return round.due.size() == earlier && unapplied == 0 && current.add(pipeline);
+                })
+                .otherwiseEmpty();
+    }
+
+    private Future<?> fetch(Round round) {
+        pending = round.due.size();
+        if (pending == 0 || round.unappliedBytes > MAX_UNAPPLIED_BYTES) {
+            return Future.succeededFuture();
+        }
+        List<Due> next = round.due.stream()
+                .sorted(Comparator.comparing(
+                                (Due due) -> due.instrument.symbol().compareTo(cursor) <= 0)
+                        .thenComparing(due -> due.instrument.symbol()))
+                .limit(instrumentsPerRequest)
+                .toList();
+        long[] positions = new long[node.partitions().count()];
+        List<WarmUpRequest.Item> items = new ArrayList<>();
+        for (Due due : next) {
+            WarmUpQueue queue = queue(due.pipeline);
+            long position = queue.beginRequest();
+            boolean live = queue.hasTicks(due.instrument.id());
+            if (live) {
+                positions[due.pipeline.partition()] = position;
+            }
+            items.add(new WarmUpRequest.Item(due.instrument.symbols(), Scale.of(due.instrument), queue.before(), live));
+        }
+        return new WarmUpRequest(items, round.lookbacks, true, positions)
+                .send(node.vertx())
+                .andThen(response -> {
+                    if (response.succeeded()) {
+                        accept(next, response.result());
+                    }
+                    next.forEach(due -> queue(due.pipeline).endRequest());
                 });
     }
 
-    private void accept(PartitionPipeline pipeline, List<SeedRequest.Item> items, TickBatch ticks) {
-        int covered = Math.toIntExact(ticks.header().sequence());
-        instrumentsPerRequest =
-                covered < items.size() ? covered : Math.clamp(2L * covered, instrumentsPerRequest, MAX_INSTRUMENTS);
-        pipeline.seed(ticks);
-        items.subList(0, covered).forEach(item -> seeds(pipeline).done(item.instrument()));
-        seeded.add(ticks.size());
-        pipeline.drained();
+    private void accept(List<Due> requested, WarmUpRequest.Response response) {
+        int covered = response.warmUps().size();
+        for (int index = 0; index < covered; index++) {
+            Due due = requested.get(index);
+            queue(due.pipeline)
+                    .add(
+                            due.instrument.id(),
+                            response.warmUps().get(index),
+                            response.positions()[due.pipeline.partition()]);
+            cursor = due.instrument.symbol();
+        }
+        instrumentsPerRequest = covered < requested.size()
+                ? covered
+                : Math.clamp(covered * 3L / 2 + 1, instrumentsPerRequest, MAX_INSTRUMENTS);
+        logged.add(covered);
+        progressAt = node.clock().monotonicMillis();
     }
 
     private void failed(Throwable failure) {
-        busy = false;
-        // A cluster without a history group is a valid deployment.
-        failing = !(failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS);
-        if (failing) {
+        // A cluster without a history group is a valid deployment, but cannot apply corrections.
+        boolean absent = failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS;
+        if (!absent || pipelines.stream().anyMatch(pipeline -> queue(pipeline).hasCorrections())) {
             failures.increment();
             retryAt = node.clock().monotonicMillis() + RETRY_MILLIS;
-            LOG.warn(
-                    "cannot fetch imported history, continuing without it until a retry succeeds: {}",
-                    failure.getMessage());
+            LOG.warn("warm-ups and corrections are delayed until the history group responds: {}", failure.getMessage());
         }
-        skip();
+        pending = absent ? 0 : pending;
+        releaseAll();
     }
 
-    private void skip() {
+    private void releaseAll() {
         for (PartitionPipeline pipeline : pipelines) {
-            if (seeds(pipeline).isWaiting()) {
-                seeds(pipeline).skip();
-                pipeline.drained();
+            if (queue(pipeline).waiting() == Wait.FIRST_WARM_UP) {
+                node.instruments()
+                        .universe()
+                        .instruments()
+                        .forEach(instrument -> queue(pipeline).release(instrument.id()));
             }
+            queue(pipeline).releaseCorrections();
+            resume(pipeline);
         }
     }
 
-    private <T> Future<T> request(String address, JsonArray body, long timeoutMillis) {
+    private void resume(PartitionPipeline pipeline) {
+        if (pipelines.contains(pipeline)
+                && (queue(pipeline).hasQueued() || queue(pipeline).waiting() != Wait.NONE)) {
+            queue(pipeline).retry();
+            pipeline.drained();
+        }
+    }
+
+    private Future<JsonObject> request(String address, Object body) {
         return node.vertx()
                 .eventBus()
-                .<T>request(address, body, new DeliveryOptions().setSendTimeout(timeoutMillis))
+                .<JsonObject>request(address, body, TIMEOUT)
                 .map(Message::body);
     }
 
-    private static SeedProgress seeds(PartitionPipeline pipeline) {
-        return pipeline.batcher().seeds();
+    private static WarmUpQueue queue(PartitionPipeline pipeline) {
+        return pipeline.batcher().warmUps();
     }
 }

@@ -3,28 +3,35 @@ package dev.bourse.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.instrument.InstrumentDraft;
-import dev.bourse.market.message.BatchHeader;
-import dev.bourse.market.message.TickBatchBuilder;
-import dev.bourse.market.message.TickFlags;
-import dev.bourse.platform.bus.SeedRequest;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.snapshot.ByteSnapshot;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A feed of two ticks, and a stand-in for the history whose one seed has the revision as its price. */
+/** A feed of two ticks, and stand-ins for history and state. A warm-up shows its revision in place of a price. */
 final class WarmStartIT {
     private final TestNode test =
             TestNode.cluster().with("cluster.partitions", "1").start("data");
     private volatile long revision = 70;
+    private volatile int lostAt;
 
     @TempDir
     private Path folder;
@@ -38,10 +45,10 @@ final class WarmStartIT {
     void seedsPrecedeTheFirstTickAndEachFurtherImportIsBackfilled() throws IOException {
         startHistory(true);
         startFeed();
-        awaitLog("1:70", "2:1", "3:2");
+        awaitLog("0:70", "1:1", "2:2");
 
         revision = 80;
-        awaitLog("1:70", "2:1", "3:2", "0:80");
+        awaitLog("0:70", "1:1", "2:2", "0:80");
     }
 
     @Test
@@ -64,10 +71,10 @@ final class WarmStartIT {
     void aStateThatLostItsCheckpointIsBackfilledAgain() throws IOException {
         startHistory(true);
         startFeed();
-        awaitLog("1:70", "2:1", "3:2");
+        awaitLog("0:70", "1:1", "2:2");
 
-        test.node().vertx().eventBus().request(SeedRequest.again(0), null).await();
-        awaitLog("1:70", "2:1", "3:2", "0:70");
+        lostAt = warmUps().size();
+        awaitLog("0:70", "1:1", "2:2", "0:70");
     }
 
     private void startFeed() throws IOException {
@@ -79,25 +86,56 @@ final class WarmStartIT {
 
     private void startHistory(boolean works) {
         EventBus bus = test.node().vertx().eventBus();
-        bus.<JsonArray>consumer(SeedRequest.ADDRESS, works ? this::seed : request -> request.fail(500, "damaged"))
+        bus.consumer(WarmUpRequest.ADDRESS, request -> {
+                    if (works) {
+                        request.reply(ByteSnapshot.save(
+                                "",
+                                new WarmUpRequest.Response(
+                                        List.of(WarmUp.of(revision, List.of())), new long[] {Long.MAX_VALUE})));
+                    } else {
+                        request.fail(500, "damaged");
+                    }
+                })
                 .completion()
                 .await();
-        bus.consumer(SeedRequest.REVISION, request -> request.reply(JsonArray.of(revision, 0)))
+        bus.consumer(Stage.STATES.query(0), request -> Thread.startVirtualThread(() -> request.reply(state())))
+                .completion()
+                .await();
+        bus.consumer(WarmUpRequest.IMPORTS, request -> request.reply(JsonObject.of("S0", revision)))
                 .completion()
                 .await();
     }
 
-    private void seed(Message<JsonArray> request) {
-        SeedRequest.Item item = SeedRequest.of(request.body()).items().getFirst();
-        TickBatchBuilder ticks = new TickBatchBuilder(1);
-        ticks.add(item.instrument(), 0, item.before() - 1, revision, 1, TickFlags.SEED, 0);
-        request.reply(ticks.build(new BatchHeader(0, 0, 1, 0, 0, 0)));
+    /** The response of a state that has applied the log. */
+    private JsonObject state() {
+        List<TickBatch> warmUps = warmUps();
+        long applied = warmUps.size() == lostAt ? WarmUp.STALE : value(warmUps.getLast(), 0);
+        return JsonObject.of(
+                "batch",
+                warmUps.isEmpty() ? 0 : warmUps.getLast().header().sequence(),
+                "lookbacks",
+                new JsonObject(),
+                "revisions",
+                JsonArray.of(0, applied));
+    }
+
+    private List<TickBatch> warmUps() {
+        return log().filter(TickBatch::isSeed).toList();
+    }
+
+    private Stream<TickBatch> log() {
+        return test.node().logs().ticks().read(0, 0).await().entries().stream()
+                .map(entry -> (TickBatch) BatchCodec.decode(ByteBuffer.wrap(entry.batch())));
+    }
+
+    private static long value(TickBatch batch, int index) {
+        return batch.payload(index) instanceof WarmUp warmUp ? warmUp.revision() : batch.price(index);
     }
 
     /** Waits for ticks with these sequences and prices. */
     private void awaitLog(String... expected) {
-        await().untilAsserted(() -> assertThat(new LoggedTicks(test.node()).ticks())
-                .map(tick -> tick.sequence() + ":" + tick.price())
+        await().untilAsserted(() -> assertThat(log().flatMap(batch ->
+                        IntStream.range(0, batch.size()).mapToObj(i -> batch.sequence(i) + ":" + value(batch, i))))
                 .containsExactly(expected));
     }
 }

@@ -20,22 +20,34 @@ final class FileMaintenance {
 
     private final Vertx vertx;
     private final ParquetFiles files;
+    private final BarQueries bars;
     private final HistoryOptions options;
     private final Clock clock;
     private final Counter conversions;
     private final Counter failures;
     private Future<Void> running = Future.succeededFuture();
     private long timer = -1;
-    private volatile boolean recording;
+    private volatile long converted;
 
-    FileMaintenance(Vertx vertx, ParquetFiles files, HistoryOptions options, Clock clock, Telemetry telemetry) {
+    FileMaintenance(
+            Vertx vertx,
+            ParquetFiles files,
+            BarQueries bars,
+            HistoryOptions options,
+            Clock clock,
+            Telemetry telemetry) {
+        this.bars = bars;
         this.vertx = vertx;
         this.files = files;
         this.options = options;
         this.clock = clock;
-        this.conversions = telemetry.counter("history.conversions", "Text files converted to Parquet");
+        this.conversions = conversions(telemetry);
         this.failures = TableRecorder.failures(telemetry);
         telemetry.gauge("history.parquet.bytes", "Bytes written to Parquet files since startup", files::bytes);
+    }
+
+    static Counter conversions(Telemetry telemetry) {
+        return telemetry.counter("history.conversions", "Text files converted to Parquet");
     }
 
     /** Starts the timer. */
@@ -53,24 +65,26 @@ final class FileMaintenance {
         if (!running.isComplete()) {
             return;
         }
-        running = vertx.<Void>executeBlocking(() -> {
-                    convert();
-                    return null;
-                })
+        running = bars.flush()
+                .compose(flushed -> vertx.executeBlocking(this::convert, false))
+                .compose(bars::maintain)
+                .<Void>mapEmpty()
                 .onFailure(failure -> {
                     failures.increment();
                     LOG.warn("history: cannot convert or delete files, retrying at the next flush", failure);
                 });
     }
 
-    private void convert() throws IOException, SQLException {
+    /** Returns the oldest day to keep. */
+    private LocalDate convert() throws IOException, SQLException {
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(clock.millis()), ZoneOffset.UTC);
         // A replayed day is still growing. Merging it into one file at every flush would take quadratic time.
-        int converted = files.convert(recording ? files.latestDay(today) : today);
-        recording = converted > 0;
-        conversions.add(converted);
+        conversions.add(files.convert(conversions.count() > converted ? files.latestDay(today) : today));
+        converted = conversions.count();
         LocalDate reached = LocalDate.ofInstant(Instant.ofEpochMilli(clock.retentionMillis()), ZoneOffset.UTC);
-        files.deleteBefore(
-                files.latestDay(reached).minusDays(options.retention().toDays()));
+        LocalDate oldest =
+                files.latestDay(reached).minusDays(options.retention().toDays());
+        files.deleteBefore(oldest);
+        return oldest;
     }
 }

@@ -1,9 +1,7 @@
 package dev.bourse.history;
 
 import dev.bourse.history.query.HistoryDatabase;
-import dev.bourse.history.query.ImportedSeeds;
 import dev.bourse.history.query.RecordedScores;
-import dev.bourse.history.query.SimulatedSeeds;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -15,6 +13,7 @@ import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.launch.ServiceGroup;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -103,16 +102,20 @@ public final class HistoryGroup extends ServiceGroup {
         ParquetFiles files = new ParquetFiles(history);
         Recorders recorders = new Recorders(node, options, history, files);
         needed = options.exchange() ? trades.orElseThrow()::firstNeededOutput : () -> Long.MAX_VALUE;
-        FileMaintenance maintenance = new FileMaintenance(vertx, files, options, node.clock(), node.telemetry());
+
         HistoryDatabase database = new HistoryDatabase(history);
         closeOnStop(node, database);
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
-        BarQueries bars = new BarQueries(node.vertx(), database, options.query(), calendar, node.clock());
+        Promise<LogRecorder> recording = Promise.promise();
+        BarQueries bars = new BarQueries(node, history, files, calendar, simulation, recording.future());
+        FileMaintenance maintenance = new FileMaintenance(vertx, files, bars, options, node.clock(), node.telemetry());
         RecordedSignalQueries signals = new RecordedSignalQueries(node, database, options.query());
         serveScorecards(
-                node, new RecordedScores(history, calendar, options.query().megabytes()));
-        Future<?> seeds = serveSeeds(node, history, calendar);
-        onStop(() -> Future.join(recorders.stop(), maintenance.stop()));
+                node,
+                bars,
+                new RecordedScores(history, calendar, options.query().megabytes()));
+
+        onStop(() -> maintenance.stop().eventually(recorders::stop));
         onStop(() -> Future.join(bars.close(), signals.close()));
         QueryProcesses ofUsers = new QueryProcesses(vertx, history, options.processes());
         closeOnStop(node, ofUsers);
@@ -122,7 +125,7 @@ public final class HistoryGroup extends ServiceGroup {
         return recorders
                 .logsCreated()
                 .compose(created -> node.vertx().executeBlocking(() -> {
-                    recorders.open(created);
+                    LogRecorder ticks = recorders.open(created, calendar);
                     if (options.exchange()) {
                         recorders.add(trades.orElseThrow(), settings, database);
                     }
@@ -130,9 +133,10 @@ public final class HistoryGroup extends ServiceGroup {
                         // The feeds of other processes may be real.
                         Files.deleteIfExists(options.folder().resolve(DEMO_MARK));
                     }
-                    return true;
+                    return ticks;
                 }))
-                .compose(opened -> seeds)
+                .onSuccess(recording::complete)
+                .compose(opened -> bars.registered())
                 .compose(served -> listen(vertx, node.clock(), options.address(), options.sessions(), server::router))
                 .onSuccess(listening -> {
                     recorders.start();
@@ -141,20 +145,8 @@ public final class HistoryGroup extends ServiceGroup {
                 });
     }
 
-    private void serveScorecards(Node node, RecordedScores scores) {
-        onStop(new ScorecardQueries(node, scores)::close);
+    private void serveScorecards(Node node, BarQueries bars, RecordedScores scores) {
+        onStop(new ScorecardQueries(node, scores, bars::flush)::close);
         closeOnStop(node, scores);
-    }
-
-    private Future<?> serveSeeds(Node node, HistoryFolder history, TradingCalendar calendar) {
-        ImportedSeeds seeds = new ImportedSeeds(history, calendar);
-        closeOnStop(node, seeds);
-        SeedQueries queries = new SeedQueries(
-                node.vertx(),
-                history,
-                seeds,
-                () -> simulation.get().map(market -> new SimulatedSeeds(market, calendar)));
-        onStop(queries::close);
-        return queries.registered();
     }
 }

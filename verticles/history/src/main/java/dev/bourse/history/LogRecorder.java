@@ -5,6 +5,7 @@ import dev.bourse.history.record.LogPosition;
 import dev.bourse.history.record.RowBuilder;
 import dev.bourse.market.message.Batch;
 import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.registry.LogLineage;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +46,8 @@ import org.slf4j.LoggerFactory;
 final class LogRecorder implements HistoryRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecorder.class);
     private static final long INTERVAL_MILLIS = 250;
+    private static final long AWAITED_INTERVAL_MILLIS = 20;
+    private static final long CUT_TIMEOUT_SECONDS = 60;
 
     /** The number of passes between two updates of the slots in the logs. */
     private static final int HOLD_PASSES = 4;
@@ -65,6 +69,7 @@ final class LogRecorder implements HistoryRecorder {
     private final Stage stage;
     private final ReplayLog log;
     private final TableRecorder table;
+    private final Optional<BarRecorder> bars;
     private final Counter lost;
     private final RowBuilder rows = new RowBuilder();
     private final BatchRows batches = new BatchRows(rows);
@@ -88,6 +93,7 @@ final class LogRecorder implements HistoryRecorder {
     /** The positions from which a restart or a restored backup would continue. */
     private volatile LogPosition[] durable;
 
+    private long nextPass = -1;
     private long passes;
     private int passesAfterStop;
     private long unknownSince;
@@ -105,7 +111,9 @@ final class LogRecorder implements HistoryRecorder {
             TableRecorder table,
             Counter lost,
             long created,
-            RecordedDays recorded) {
+            RecordedDays recorded,
+            Optional<BarRecorder> bars) {
+        this.bars = bars;
         this.node = node;
         this.vertx = node.vertx();
         this.context = vertx.getOrCreateContext();
@@ -171,6 +179,32 @@ final class LogRecorder implements HistoryRecorder {
         return ended.future();
     }
 
+    /** See {@link BarRecorder#await}. Thread-safe. */
+    Future<Void> awaitCut(long[] batches, long before) {
+        Promise<Void> reached = Promise.promise();
+        context.runOnContext(now -> {
+            bars.orElseThrow().await(batches, before, reached);
+            if (isAwaited() && vertx.cancelTimer(nextPass)) {
+                current.clear();
+                pass();
+            }
+        });
+        return reached.future().timeout(CUT_TIMEOUT_SECONDS, TimeUnit.SECONDS).onFailure(reached::tryFail);
+    }
+
+    /** The latest cut. Thread-safe. */
+    BarRecorder.Cut cut() {
+        return bars.orElseThrow().cut();
+    }
+
+    private boolean isAwaited() {
+        return bars.filter(BarRecorder::isAwaited).isPresent();
+    }
+
+    private int unwritten() {
+        return rows.length() + bars.map(BarRecorder::length).orElse(0);
+    }
+
     private void pass() {
         boolean last = stopped;
         passes++;
@@ -187,7 +221,8 @@ final class LogRecorder implements HistoryRecorder {
     private void next(boolean last) {
         boolean isWaiting = arrived.stream().anyMatch(waiting -> !waiting.isEmpty());
         if (!last || (isWaiting && ++passesAfterStop < MAX_PASSES_AFTER_STOP)) {
-            vertx.setTimer(INTERVAL_MILLIS, timer -> pass());
+            nextPass = vertx.setTimer(
+                    isAwaited() && table.isReady() ? AWAITED_INTERVAL_MILLIS : INTERVAL_MILLIS, timer -> pass());
             return;
         }
         Future.join(consumers.stream().map(MessageConsumer::unregister).toList())
@@ -210,7 +245,7 @@ final class LogRecorder implements HistoryRecorder {
                 })
                 : Future.succeededFuture((long) arrived.get(partition).size());
         return left.compose(more -> {
-            Future<Void> written = rows.length() > MAX_LENGTH ? write(false) : Future.succeededFuture();
+            Future<Void> written = unwritten() > MAX_LENGTH ? write(false) : Future.succeededFuture();
             return written.compose(done -> more == 0 ? hold(partition) : Future.<Void>succeededFuture())
                     .compose(done -> read(partition + 1, behind + more));
         });
@@ -286,6 +321,7 @@ final class LogRecorder implements HistoryRecorder {
             return false;
         }
         batches.add(batch, position.repeats() ? recorded : BatchRows.Filter.ALL);
+        bars.ifPresent(recorder -> recorder.add((TickBatch) batch, batches));
         positions[partition] = position.after(batch.header().sequence());
         return true;
     }
@@ -305,33 +341,44 @@ final class LogRecorder implements HistoryRecorder {
     }
 
     private Future<Void> write(boolean flush) {
-        if (rows.rows() == 0 && !(flush && table.isDue())) {
+        List<Promise<Void>> reached = flush && isAwaited() ? bars.orElseThrow().reached(positions) : List.of();
+        // The position also advances without ticks, so it is written at each flush.
+        boolean rolls = !reached.isEmpty() || (flush && table.isDue());
+        if (unwritten() == 0 && !rolls) {
             return Future.succeededFuture();
         }
         String position = LogPosition.format(positions, created);
-        return vertx.executeBlocking(() -> {
-            // The position also advances without ticks. It is written from time to time, so that a restart finds the
-            // next batch in the log.
-            if (rows.rows() > 0 || table.isDue()) {
-                write(position);
-            }
-            if (flush) {
-                table.flush();
-            }
-            return null;
-        });
+        return vertx.<Void>executeBlocking(
+                        () -> {
+                            write(position);
+                            if (rolls && bars.isPresent()) {
+                                bars.get().makeCut(table, positions);
+                            } else if (rolls) {
+                                table.flush();
+                            }
+                            return null;
+                        },
+                        false)
+                .onSuccess(written -> reached.forEach(Promise::tryComplete));
     }
 
     private Future<Void> close(String position) {
         return vertx.executeBlocking(() -> {
             try (table) {
                 write(position);
+            } finally {
+                if (bars.isPresent()) {
+                    bars.get().close();
+                }
             }
             return null;
         });
     }
 
     private void write(String position) throws IOException {
+        if (bars.isPresent()) {
+            bars.get().write();
+        }
         table.write(rows, position);
         table.sync();
         durable = positions.clone();

@@ -4,6 +4,7 @@ import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.registry.LogLineage;
@@ -37,12 +38,12 @@ final class Recorders {
     }
 
     /**
-     * Opens the files. Blocks.
+     * Opens the files, and returns the recorder of ticks and bars. Blocks.
      *
      * @param created see {@link #logsCreated}
      * @throws StartFailure if another process records to the folder
      */
-    void open(long created) throws IOException {
+    LogRecorder open(long created, TradingCalendar calendar) throws IOException {
         try {
             lock = Optional.of(FolderLock.acquire(PrivateFiles.folder(history.path())));
         } catch (FolderLock.InUse used) {
@@ -52,8 +53,11 @@ final class Recorders {
         Counter lost = node.telemetry()
                 .counter("history.batches.lost", "Batches that the signal pipeline dropped before they were recorded");
 
-        record(Stage.TICKS, node.logs().ticks(), HistoryTable.TICKS, lost, created);
-        record(Stage.SIGNALS, node.logs().signals(), HistoryTable.SIGNALS, lost, created);
+        BarRecorder bars = new BarRecorder(writer(HistoryTable.NEW_BARS), calendar);
+        LogRecorder ticks =
+                record(Stage.TICKS, node.logs().ticks(), HistoryTable.TICKS, lost, created, Optional.of(bars));
+        record(Stage.SIGNALS, node.logs().signals(), HistoryTable.SIGNALS, lost, created, Optional.empty());
+        return ticks;
     }
 
     /** Adds the recorder of an exchange, after {@link #open}. Blocks. */
@@ -87,9 +91,10 @@ final class Recorders {
                 .initialize(MapType.COUNTERS, LogLineage.CREATED, node.clock().millis());
     }
 
-    private void record(Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created) {
+    private LogRecorder record(
+            Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created, Optional<BarRecorder> bars) {
         RecordedDays recorded = new RecordedDays(node.vertx(), new HistoryDatabase(history), table);
-        LogRecorder recorder = new LogRecorder(node, stage, log, writer(table), lost, created, recorded);
+        LogRecorder recorder = new LogRecorder(node, stage, log, writer(table), lost, created, recorded, bars);
         node.telemetry()
                 .gauge(
                         "history.lag",
@@ -98,6 +103,7 @@ final class Recorders {
                         "table",
                         table.wireName());
         recorders.add(recorder);
+        return recorder;
     }
 
     private TableRecorder writer(HistoryTable table) {

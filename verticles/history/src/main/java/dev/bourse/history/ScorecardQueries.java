@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ final class ScorecardQueries {
     private static final long MAX_REST_MILLIS = 600_000;
 
     private final Node node;
+    private final Supplier<Future<?>> flush;
     private final RecordedScores recorded;
     private final WorkerExecutor worker;
     private final MessageConsumer<String> consumer;
@@ -46,7 +48,9 @@ final class ScorecardQueries {
     private List<Scorer.ClassScore> scores = List.of();
     private OptionalLong updatedMicros = OptionalLong.empty();
 
-    ScorecardQueries(Node node, RecordedScores recorded) {
+    /** @param flush moves all recorded bars into the store */
+    ScorecardQueries(Node node, RecordedScores recorded, Supplier<Future<?>> flush) {
+        this.flush = flush;
         this.node = node;
         this.recorded = recorded;
         this.worker = node.vertx().createSharedWorkerExecutor("scorecards", 1, 1, TimeUnit.DAYS);
@@ -75,7 +79,9 @@ final class ScorecardQueries {
     private Future<?> update() {
         long started = node.clock().monotonicMillis();
         long startedMicros = node.clock().millis() * 1_000;
-        return worker.executeBlocking(() -> recorded.update(node.instruments().universe()), false)
+        return flush.get()
+                .compose(flushed -> worker.executeBlocking(
+                        () -> recorded.update(node.instruments().universe()), false))
                 .andThen(result -> {
                     long now = node.clock().monotonicMillis();
                     nextUpdateMillis =

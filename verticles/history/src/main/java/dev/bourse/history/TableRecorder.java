@@ -83,6 +83,13 @@ public final class TableRecorder implements Closeable {
         journal.sync();
     }
 
+    /** Begins a new file if there are rows, and returns the number of the file that further rows go to. */
+    long cut() throws IOException {
+        journal.roll();
+        flushedAt = nanoTime.getAsLong();
+        return journal.segment();
+    }
+
     /** The table that is written. */
     public HistoryTable table() {
         return table;

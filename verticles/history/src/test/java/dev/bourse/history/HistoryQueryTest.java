@@ -14,13 +14,15 @@ import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.query.RecordedScores;
 import dev.bourse.history.record.BatchRows;
 import dev.bourse.history.record.RowBuilder;
+import dev.bourse.history.storage.BarReader;
+import dev.bourse.history.storage.BarStore;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.Journal;
 import dev.bourse.history.storage.ParquetFiles;
+import dev.bourse.history.table.BarSql;
 import dev.bourse.history.table.HistoryFiles;
-import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
-import dev.bourse.history.table.TickSql;
+import dev.bourse.history.table.Segments;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -32,11 +34,8 @@ import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.score.HorizonScore;
-import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.http.FormulaFilter;
-import dev.bourse.platform.time.Clock;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -109,7 +108,23 @@ class HistoryQueryTest {
             journal.append(rows.lines(), "1");
             journal.roll();
         }
-        files.convert(TODAY);
+        convert(TODAY);
+    }
+
+    private BarStore store(TradingCalendar calendar) {
+        return new BarStore(history, calendar, folder.resolve("work"), 1);
+    }
+
+    private int convert(LocalDate today) throws IOException, SQLException {
+        long open = history.journalNames("ticks").stream()
+                .mapToLong(name -> Segments.of(name).orElseThrow().first())
+                .max()
+                .orElse(0);
+        try (BarStore store = store(TradingCalendar.of(TradingCalendar.CONTINUOUS))) {
+            int converted = store.convert(files, open, 0) + files.convert(today);
+            store.merge(files, today.isAfter(TODAY) ? Long.MAX_VALUE : 0);
+            return converted;
+        }
     }
 
     private String query(String sql) throws IOException {
@@ -135,7 +150,7 @@ class HistoryQueryTest {
         try (Journal journal = Journal.open(history, HistoryTable.SIGNALS)) {
             journal.append(rows.lines(), "1");
             journal.roll();
-            files.convert(TODAY);
+            convert(TODAY);
             journal.append(rows.lines(), "2");
         }
         Files.createDirectories(history.table("ticks"));
@@ -213,12 +228,12 @@ class HistoryQueryTest {
             journal.roll();
             assertEquals(expected, query(bars));
 
-            assertEquals(2, files.convert(TODAY));
-            assertEquals(2, history.segments("bars", "2026-12-22").size());
+            assertEquals(2, convert(TODAY));
+            assertEquals(2, history.segments(BarSql.INTRADAY, "2026-12-22").size());
             assertEquals(expected, query(bars));
 
-            assertEquals(0, files.convert(TODAY.plusDays(1)));
-            assertEquals(1, history.segments("bars", "2026-12-22").size());
+            assertEquals(0, convert(TODAY.plusDays(1)));
+            assertEquals(1, history.segments(BarSql.INTRADAY, "2026-12-22").size());
             assertEquals(1, history.segments("ticks", "2026-12-22").size());
             assertEquals(expected, query(bars));
             assertEquals("n\n7\n", query("SELECT count(*) AS n FROM ticks WHERE day = '2026-12-22'"));
@@ -243,8 +258,8 @@ class HistoryQueryTest {
         String expected = "open,high,close,volume,trades\n1,1,-0.00000259156993297133,27,4\n";
 
         assertEquals(expected, query(bars));
-        assertEquals(expected, query(bars.replace("bars", "(" + TickSql.barsAfterCancels(" WHERE true") + ")")));
-        files.convert(TODAY.plusDays(1));
+
+        convert(TODAY.plusDays(1));
         assertEquals(expected, query(bars));
         assertEquals("price\n0.9\n1\n5\n-0.00000259156993297133\n", query("SELECT price FROM ticks ORDER BY time"));
     }
@@ -282,7 +297,6 @@ class HistoryQueryTest {
                 "price,bid,ask,mid\n1.03,1,1.03,1.015\n1,1,,\n",
                 query("SELECT price, bid, ask, mid FROM ticks ASOF JOIN quotes USING (symbol, time) ORDER BY time"));
         assertEquals("new_shares,old_shares\n3,2\n", query("SELECT new_shares, old_shares FROM splits"));
-        assertEquals("close\n1.015\n", query("SELECT close FROM (" + HistorySql.barsOf(TickSql.mids("M&M 'B'")) + ")"));
     }
 
     @Test
@@ -320,7 +334,7 @@ class HistoryQueryTest {
 
     @Test
     void aDailyCandleHasTheClosingPrintAndAVendorsDailyBarButNoExtendedHours() throws IOException, SQLException {
-        add(-36 * 3_600, 50, 100, BarPrice.CLOSE.flags());
+        add(-36 * 3_600, 50, 100, BarPrice.CLOSE.flags() | TickFlags.DAILY_BAR);
         add(0, 900, 1, TickFlags.TRADE);
         add(3 * 3_600, 100, 2, TickFlags.TRADE);
         add(9 * 3_600 + 1, 101, 4, TickFlags.REGULAR_HOURS);
@@ -354,32 +368,25 @@ class HistoryQueryTest {
                 openHighCloseAndVolume(TradingCalendar.US_EQUITIES, BarSize.DAY));
     }
 
-    private List<String> openHighCloseAndVolume() throws IOException {
+    private List<String> openHighCloseAndVolume() throws IOException, SQLException {
         return openHighCloseAndVolume(TradingCalendar.CONTINUOUS, BarSize.MINUTE);
     }
 
-    private List<String> openHighCloseAndVolume(String calendar, BarSize size) throws IOException {
+    private List<String> openHighCloseAndVolume(String calendar, BarSize size) throws IOException, SQLException {
         return openHighCloseAndVolume(TradingCalendar.of(calendar), size);
     }
 
-    private List<String> openHighCloseAndVolume(TradingCalendar calendar, BarSize size) throws IOException {
-        Vertx vertx = Vertx.vertx();
-        try {
-            BarQueries queries = new BarQueries(vertx, database, LIMITS, calendar, Clock.SYSTEM);
-            BarRequest request = new BarRequest("M&M 'B'", size, BarRequest.NOW, 10, 6, 0);
-            List<Bar> bars = BarJson.decode(queries.bars(request).getJsonArray("bars"));
-            assertThat(queries.batch(List.of(request)))
-                    .as("a batch has the same bars")
-                    .isEqualTo(request.pack(bars));
-            return bars.stream()
-                    .map(bar -> {
-                        Bar.Prices prices = bar.prices().orElseThrow();
-                        return prices.open() + " " + prices.high() + " " + prices.close() + " "
-                                + bar.totals().volume();
-                    })
-                    .toList();
-        } finally {
-            vertx.close().await();
+    private List<String> openHighCloseAndVolume(TradingCalendar calendar, BarSize size)
+            throws IOException, SQLException {
+        try (BarStore store = store(calendar)) {
+            return new BarReader(history, store, calendar)
+                    .read(new BarRequest("M&M 'B'", size, BarRequest.NOW, 10, 6, 0)).stream()
+                            .map(bar -> {
+                                Bar.Prices prices = bar.prices().orElseThrow();
+                                return prices.open() + " " + prices.high() + " " + prices.close() + " "
+                                        + bar.totals().volume();
+                            })
+                            .toList();
         }
     }
 
@@ -390,12 +397,12 @@ class HistoryQueryTest {
             journal.roll();
             Path text = folder.resolve("journal/ticks/000000000001.tsv");
             byte[] rows = Files.readAllBytes(text);
-            files.convert(TODAY);
+            convert(TODAY);
             // As if the process had died before it deleted the text file.
             Files.write(text, rows);
 
             assertEquals("n\n1\n", query("SELECT count(*) AS n FROM ticks"));
-            files.convert(TODAY);
+            convert(TODAY);
             assertEquals("n\n1\n", query("SELECT count(*) AS n FROM ticks"));
         }
     }
@@ -414,7 +421,7 @@ class HistoryQueryTest {
             journal.append(rows.lines(), "1");
             journal.roll();
         }
-        files.convert(TODAY);
+        convert(TODAY);
 
         assertEquals("n,days\n450,150\n", query("SELECT count(*) AS n, count(DISTINCT day) AS days FROM ticks"));
         assertEquals("n\n450\n", query("SELECT count(*) AS n FROM bars"));
@@ -436,14 +443,14 @@ class HistoryQueryTest {
                     .end();
             journal.append(rows.lines(), "1");
             journal.roll();
-            files.convert(TODAY);
+            convert(TODAY);
         }
 
         assertEquals("price,quantity\n9999.999999999,10000000000000\n", query("SELECT price, quantity FROM ticks"));
     }
 
     @Test
-    void barsStayExactIfALargeFileStoresThemWithFewerDigits() throws IOException, SQLException {
+    void barsStayExactWhenALaterFileHasLargerPrices() throws IOException, SQLException {
         try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
             RowBuilder rows = new RowBuilder();
             for (int instrument = 0; instrument < 10_000; instrument++) {
@@ -456,12 +463,11 @@ class HistoryQueryTest {
             journal.roll();
         }
         String range = "SELECT max(high) AS high, min(low) AS low FROM ";
-        String ofOtherPrograms = "read_parquet('" + folder + "/bars/*/*.parquet')";
 
         for (LocalDate today : List.of(TODAY, TODAY.plusDays(1))) {
-            files.convert(today);
+            convert(today);
             assertEquals("high,low\n1234567890123.45,1.01\n", query(range + "bars"));
-            assertEquals(query(range + "bars"), query(range + ofOtherPrograms));
+
             assertEquals("n\n10000\n", query("SELECT count(*) AS n FROM bars"));
         }
     }
@@ -519,9 +525,9 @@ class HistoryQueryTest {
             journal.append(tick(new RowBuilder(), "A", 2, 86_400, 102).lines(), "2");
             journal.roll();
         }
-        files.convert(TODAY);
+        convert(TODAY);
 
-        assertEquals(2, files.deleteBefore(TODAY.plusDays(1)), "the ticks and the bars of a day");
+        assertEquals(1, files.deleteBefore(TODAY.plusDays(1)));
         assertEquals("day\n2026-12-23\n", query("SELECT day FROM ticks"));
     }
 

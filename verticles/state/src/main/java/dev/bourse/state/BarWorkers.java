@@ -1,8 +1,10 @@
 package dev.bourse.state;
 
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
-import dev.bourse.platform.bus.BarRequest;
+import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.limit.FairPool;
@@ -14,14 +16,11 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
-import io.vertx.core.json.JsonArray;
-import java.nio.ByteBuffer;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +38,6 @@ import org.slf4j.LoggerFactory;
 final class BarWorkers {
 
     private static final Logger LOG = LoggerFactory.getLogger(BarWorkers.class);
-    private static final long HISTORY_TIMEOUT_MILLIS = 120_000;
 
     private final Vertx vertx;
 
@@ -60,6 +58,13 @@ final class BarWorkers {
 
     /** A series with the bars to read. */
     record Task(Instrument instrument, DetachedSeries series, BarSnapshot bars) {}
+
+    private record Query(Task task, DetachedSeries.OlderBars older) {
+        WarmUpRequest.Item item() {
+            return new WarmUpRequest.Item(
+                    task.instrument().symbols(), task.bars().scale(), older.before(), true);
+        }
+    }
 
     BarWorkers(Vertx vertx) {
         this.vertx = vertx;
@@ -102,7 +107,7 @@ final class BarWorkers {
             case UPDATE -> onWorker(tasks, task -> task.series().advance(task.bars()));
             case MEMORY_WARM_UP -> onWorker(tasks, task -> task.series().warmUp(task.bars(), Optional.empty()));
             case HISTORY_WARM_UP ->
-                vertx.executeBlocking(() -> requests(tasks), false).compose(requests -> warmUp(tasks, requests));
+                vertx.executeBlocking(() -> queries(tasks), false).compose(this::warmUp);
         };
     }
 
@@ -115,55 +120,48 @@ final class BarWorkers {
                 false);
     }
 
-    private static Map<Instrument, BarRequest> requests(List<Task> tasks) {
-        Map<Instrument, BarRequest> requests = new LinkedHashMap<>();
-        for (Task task : tasks) {
-            Instrument instrument = task.instrument();
-            Scale scale = task.bars().scale();
-            task.series()
-                    .olderBars(task.bars())
-                    .ifPresent(older -> requests.put(
-                            instrument,
-                            new BarRequest(
-                                    instrument.symbol(),
-                                    task.bars().size(),
-                                    older.before(),
-                                    older.count(),
-                                    scale.price(),
-                                    scale.size(),
-                                    instrument.formerSymbols())));
-        }
-        return requests;
+    /** Warms up the series that need no history after all, and returns the others. */
+    private static List<Query> queries(List<Task> tasks) {
+        List<Query> queries = new ArrayList<>();
+        tasks.forEach(task -> task.series()
+                .olderBars(task.bars())
+                .ifPresentOrElse(
+                        older -> queries.add(new Query(task, older)),
+                        () -> task.series().warmUp(task.bars(), Optional.empty())));
+        return queries;
     }
 
-    private Future<?> warmUp(List<Task> tasks, Map<Instrument, BarRequest> requests) {
-        return query(requests.values())
-                .compose(response -> onWorker(
-                        tasks,
-                        task -> task.series()
-                                .warmUp(
-                                        task.bars(),
-                                        Optional.ofNullable(requests.get(task.instrument()))
-                                                .map(request -> response.hasRemaining()
-                                                        ? request.unpack(response)
-                                                        : List.of()))));
-    }
-
-    /** The response is empty if the history is unavailable. */
-    private Future<ByteBuffer> query(Collection<BarRequest> requests) {
-        if (requests.isEmpty()) {
-            return Future.succeededFuture(ByteBuffer.allocate(0));
+    private Future<?> warmUp(List<Query> queries) {
+        if (queries.isEmpty()) {
+            return Future.succeededFuture();
         }
-        JsonArray body = new JsonArray(requests.stream().map(BarRequest::json).toList());
-        return vertx.eventBus()
-                .<byte[]>request(
-                        BarRequest.BATCH_ADDRESS, body, new DeliveryOptions().setSendTimeout(HISTORY_TIMEOUT_MILLIS))
-                .map(response -> ByteBuffer.wrap(response.body()))
+        BarSize size = queries.getFirst().task.bars().size();
+        int count =
+                queries.stream().mapToInt(query -> query.older.count()).max().orElseThrow();
+        return new WarmUpRequest(
+                        queries.stream().map(Query::item).toList(), Map.of(size.toString(), count), false, new long[0])
+                .send(vertx)
+                .map(WarmUpRequest.Response::warmUps)
                 .otherwise(failure -> {
                     if (!(failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS)) {
                         LOG.warn("state: the history query for a warm-up failed: {}", failure.getMessage());
                     }
-                    return ByteBuffer.allocate(0);
-                });
+                    return Collections.nCopies(queries.size(), WarmUp.of(0, List.of()));
+                })
+                .compose(warmUps -> vertx.executeBlocking(
+                        () -> {
+                            for (int index = 0; index < warmUps.size(); index++) {
+                                Task task = queries.get(index).task;
+                                task.series()
+                                        .warmUp(
+                                                task.bars(),
+                                                Optional.of(warmUps.get(index).lookback(size).stream()
+                                                        .map(BarRecord::toBar)
+                                                        .toList()));
+                            }
+                            return queries.subList(warmUps.size(), queries.size());
+                        },
+                        false))
+                .compose(this::warmUp);
     }
 }

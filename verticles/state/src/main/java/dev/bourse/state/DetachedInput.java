@@ -7,6 +7,7 @@ import dev.bourse.state.BarWorkers.Lane;
 import dev.bourse.state.bar.DetachedSeries;
 import dev.bourse.state.instrument.InstrumentState;
 import io.vertx.core.Future;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +120,7 @@ final class DetachedInput {
         Future<?> done = Future.succeededFuture();
         for (List<Entry> part : due.stream()
                 .filter(selected)
+                .sorted(Comparator.comparing(entry -> entry.state.instrument().symbol()))
                 .gather(Gatherers.windowFixed(TASK_INSTRUMENTS))
                 .toList()) {
             done = done.compose(before -> shared.workers()

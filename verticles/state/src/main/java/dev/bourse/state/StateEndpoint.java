@@ -75,11 +75,7 @@ final class StateEndpoint {
 
     /** A batch of states was sent to classification. */
     void sent(StateBatch states) {
-        // Past prices must not trigger alerts.
-        observers.sent(
-                states.isSeed()
-                        ? new StateBatch(states.header(), states.layout(), new int[0], new long[0])
-                        : states.withoutBars());
+        observers.sent(states.withoutBars());
     }
 
     /** The states are up to date, so observers can register. */

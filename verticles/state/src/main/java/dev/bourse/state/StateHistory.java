@@ -42,12 +42,7 @@ final class StateHistory {
      * @param checkpoint the checkpoint, empty if there is none
      * @param sequence the batch of ticks after which the partition continues
      */
-    record Restored(StatePartition partition, long watermark, Optional<Checkpoint> checkpoint, long sequence) {
-        /** Whether earlier states are lost, because their checkpoint was unreadable or given up. */
-        boolean discarded() {
-            return checkpoint.isEmpty() && sequence > 0;
-        }
-    }
+    record Restored(StatePartition partition, long watermark, Optional<Checkpoint> checkpoint, long sequence) {}
 
     StateHistory(Node node, int partition, StateRules rules, StateMetrics metrics) {
         this.vertx = node.vertx();

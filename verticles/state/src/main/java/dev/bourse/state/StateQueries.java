@@ -2,6 +2,7 @@ package dev.bourse.state;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.indicator.Indicator;
@@ -76,6 +77,7 @@ final class StateQueries {
                 case "bars" -> message.reply(bars(query));
                 case "state" -> message.reply(values(query));
                 case "check" -> message.reply(check(query.getJsonArray("conditions", new JsonArray())));
+                case "revisions" -> message.reply(revisions(query.getBoolean("all")));
                 case "closes" -> ClosesQuery.answer(message, partition, last.watermark());
                 case "closed" -> message.reply(closed(query, last.watermark()).batch(last));
                 case "indicator" ->
@@ -88,7 +90,7 @@ final class StateQueries {
                 default ->
                     message.fail(
                             400,
-                            "op must be latest, bars, state, check, closes, closed, indicator or request, but is '"
+                            "op must be latest, bars, state, check, closes, closed, indicator, revisions or request, but is '"
                                     + query.getString("op") + "'");
             }
         } catch (Rejection rejection) {
@@ -97,6 +99,19 @@ final class StateQueries {
             LOG.debug("state: rejecting a query that has a field of the wrong type", notThatType);
             message.fail(400, "a field has the wrong type: " + query.encode());
         }
+    }
+
+    /**
+     * What the data group needs for warm-ups: pairs of an ID and its revision, of all instruments or the stale ones.
+     */
+    private JsonObject revisions(boolean all) {
+        JsonArray pairs = new JsonArray();
+        partition
+                .select(state -> all || state.revision() == WarmUp.STALE)
+                .forEach(state -> pairs.add(state.id()).add(state.revision()));
+        JsonObject lookbacks = new JsonObject();
+        partition.lookbacks().forEach(lookbacks::put);
+        return JsonObject.of("batch", partition.lastBatch(), "lookbacks", lookbacks, "revisions", pairs);
     }
 
     /** An instrument can be so new that this process does not know it yet. */
@@ -180,7 +195,7 @@ final class StateQueries {
                 .put("exponentialLong", rules.longTicks() + " ticks")
                 .put("fields", new JsonObject())
                 .put("ticks", new JsonArray());
-        if (state.sequence() == 0) {
+        if (state.sequence() == 0 && !state.hasTicks()) {
             return answer;
         }
         long[] record = new long[partition.layout().stride()];

@@ -8,7 +8,6 @@ import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.bus.BatchReceiver;
 import dev.bourse.platform.bus.BatchSender;
 import dev.bourse.platform.bus.InstrumentGate;
-import dev.bourse.platform.bus.SeedRequest;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.flow.InboundSequence;
@@ -37,7 +36,6 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     /** If classification takes no batch for so long, it probably waits at the close of a bar. */
     private static final long STALLED_MILLIS = 200;
 
-    private static final long SEED_RETRY_MILLIS = 1_000;
     private static final long SCAN_EXPIRY_MILLIS = 5_000;
 
     /** How long ticks wait for an instrument that this process does not know yet. */
@@ -107,9 +105,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
                 vertx, node.partitions(), INSTRUMENT_GRACE, this::knows, node.instruments()::refresh, this::drain);
         node.instruments().universe().instruments().forEach(this::add);
         removeUnlistedLater();
-        if (restored.discarded()) {
-            requestSeeds();
-        }
+
         sender = new BatchSender<>(
                 vertx,
                 Stage.STATES,
@@ -146,15 +142,6 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         receiver.caughtUpHandler(this::caughtUp);
         return Future.all(sender.registered(), endpoint.registered(), receiver.registered())
                 .onSuccess(ready -> started = true);
-    }
-
-    /** Retries until the data group is up. */
-    private void requestSeeds() {
-        vertx.eventBus().request(SeedRequest.again(number), null).onFailure(absent -> {
-            if (!stopped) {
-                vertx.setTimer(SEED_RETRY_MILLIS, due -> requestSeeds());
-            }
-        });
     }
 
     private StateEndpoint createEndpoint(long sequence) {
@@ -325,7 +312,12 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         partition.closes().interval(topics.get().intervalMillis());
         StatePartition.Applied applied = partition.apply(ticks, sender.nextSequence());
         watermark = Math.max(watermark, header.watermark());
-        endpoint.sent(sender.send(watermark, header.ingestedNanos(), applied::batch));
+        StateBatch states = sender.send(watermark, header.ingestedNanos(), applied::batch);
+        // Observers get only the result of a warm-up, and engines none of a correction.
+        endpoint.sent(
+                ticks.isSeed()
+                        ? partition.changedAfter(states.header().sequence() - 1).batch(states.header())
+                        : states);
         appliedMillis = node.clock().monotonicMillis();
         reporter.report();
         metrics.applied(ticks, began, applied, partition.closes().takeDropped());

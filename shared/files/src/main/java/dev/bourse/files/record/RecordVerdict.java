@@ -14,6 +14,10 @@ public enum RecordVerdict {
     /** Tells a vendor that the history has the record, but it is too late for the live state. Counted as accepted. */
     LATE(Kind.ACCEPTED, "late"),
 
+    /** The record changes earlier data, so its instrument is recomputed. */
+    CORRECTED(Kind.ACCEPTED, "corrected"),
+    /** A correction that is so old that only the history can tell whether it is a resend. */
+    UNVERIFIED(Kind.ACCEPTED, "unverified"),
     /** The first line of a file, with the names of its columns. */
     HEADER(Kind.NOT_A_TICK, "header"),
     /** An empty line. */
@@ -93,13 +97,13 @@ public enum RecordVerdict {
     MISALIGNED(Kind.REJECTED, "misaligned"),
     /** The bar has not ended yet. */
     UNFINISHED(Kind.REJECTED, "unfinished"),
-    /** The bar was already received with other values. */
+    /** Before data version 5: the bar was already received with other values. */
     BAR_CHANGED(Kind.REJECTED, "bar_changed"),
     /** A bar covers the time of other bars or trades, or a trade falls into a bar, so volume would count twice. */
     OVERLAP(Kind.REJECTED, "overlap"),
-    /** A bar or split arrives after later prices of its instrument. */
+    /** Before data version 5: a bar or split arrives after later prices of its instrument. */
     OUT_OF_ORDER(Kind.REJECTED, "out_of_order"),
-    /** The bar is older than those that are remembered, so it cannot be compared with the original. */
+    /** Before data version 5: the bar is too old to be compared with the original. */
     TOO_OLD(Kind.REJECTED, "too_old"),
     /** The instrument belongs to another feed. */
     OTHER_FEED(Kind.REJECTED, "other_feed"),

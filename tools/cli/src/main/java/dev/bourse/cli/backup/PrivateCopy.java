@@ -48,9 +48,10 @@ final class PrivateCopy {
     static int ofChanging(Path from, Path to, Predicate<Path> skipped, Copier copier) throws IOException {
         Map<Path, Stamp> copied = new HashMap<>();
         for (int pass = 0; pass < MAX_PASSES; pass++) {
-            Set<Path> names = names(from, skipped);
+            SortedSet<Path> names = names(from, skipped);
             try {
-                for (Path name : names) {
+                // The history's position is in its ticks, so they must be copied before its new bars.
+                for (Path name : names.reversed()) {
                     BasicFileAttributes file = Files.readAttributes(from.resolve(name), BasicFileAttributes.class);
                     Stamp stamp = new Stamp(file.size(), file.lastModifiedTime());
                     if (!stamp.equals(copied.put(name, stamp))) {

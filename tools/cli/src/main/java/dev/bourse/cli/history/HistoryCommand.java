@@ -5,12 +5,12 @@ import picocli.CommandLine.Command;
 /** {@code bourse history}: has the commands that change the history. */
 @Command(
         name = "history",
-        description = "Import historical data for SQL queries.",
+        description = "Import, correct or delete historical data.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = HistoryImportCommand.class)
+        subcommands = {HistoryImportCommand.class, HistoryDeleteCommand.class})
 public final class HistoryCommand implements Runnable {
     @Override
     public void run() {
-        throw new IllegalArgumentException("history requires a subcommand: import");
+        throw new IllegalArgumentException("history requires a subcommand: import or delete");
     }
 }

@@ -7,11 +7,14 @@ import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.HistoryImport;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -28,12 +31,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "import",
         description = {
-            "Import trade, quote or bar files into the ticks, quotes, splits and bars tables. The data also"
-                    + " seeds the previous close, indicators and usual volume for an external feed.",
-            "Imported rows replace earlier imports for the same symbol and time. You can import while"
+            "Import trades, quotes, bars, splits and dividends. A signal service computes its states from them,"
+                    + " even before its feed starts.",
+            "Imported bars replace stored ones for the same symbol and time. You can import while"
                     + " Bourse is running. The exit code is 3 if rows were dropped."
         })
 final class HistoryImportCommand implements Callable<Integer> {
+    private static final int LISTED_JUMPS = 20;
     private static final int NANOS_PER_MICRO = 1_000;
 
     @Spec
@@ -51,13 +55,30 @@ final class HistoryImportCommand implements Callable<Integer> {
             description = "Trading calendar, which sets the hours that a daily bar covers (default: continuous).")
     private String calendar = TradingCalendar.CONTINUOUS;
 
+    @Option(
+            names = "--adjusted",
+            description = "The bars are already adjusted for all splits up to and including today.")
+    private boolean adjusted;
+
+    @Option(
+            names = "--adjusted-until",
+            paramLabel = "DATE",
+            description = "The same for an older download: only for the splits up to and including this date.")
+    private @Nullable LocalDate adjustedUntil;
+
     @Override
     public Integer call() throws IOException {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         HistoryFolder history = new HistoryFolder(folder);
         // Reading the input reports an invalid calendar.
         TradingCalendar dates = CalendarOptions.of(calendar, Path.of(""), fault -> {});
-        try (HistoryImport target = new HistoryImport(history, dates);
+        LocalDate until = adjusted && adjustedUntil == null
+                ? dates.dateOf(Instant.ofEpochMilli(Clock.SYSTEM.millis()))
+                : adjustedUntil;
+        try (HistoryImport target = new HistoryImport(
+                        history,
+                        dates,
+                        until == null ? 0 : dates.bounds(until).end().toEpochMilli() - 1);
                 InputReport report = new InputReport(history.imported(), command);
                 Recording recording = input.read(Map.of("calendar", calendar), report)) {
             int code = report.conclude(recording.report());
@@ -67,7 +88,7 @@ final class HistoryImportCommand implements Callable<Integer> {
                     tick.price,
                     tick.size,
                     tick.flags));
-            print(target.finish(), code == 0 ? "" : ", rejects in " + history.imported(), command.getOut());
+            print(target.finish(), dates, code == 0 ? "" : ", rejects in " + history.imported(), command.getOut());
             return code;
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
@@ -76,7 +97,7 @@ final class HistoryImportCommand implements Callable<Integer> {
         }
     }
 
-    private void print(HistoryImport.Result result, String rejects, PrintWriter out) {
+    private void print(HistoryImport.Result result, TradingCalendar dates, String rejects, PrintWriter out) {
         out.printf(
                 Locale.ROOT,
                 "imported  %,d ticks and %,d bars into %s%s%n",
@@ -85,7 +106,7 @@ final class HistoryImportCommand implements Callable<Integer> {
                 folder,
                 rejects);
         if (result.replaced() > 0) {
-            out.printf(Locale.ROOT, "replaced  %,d rows from earlier imports for the same times%n", result.replaced());
+            out.printf(Locale.ROOT, "replaced  %,d stored rows for the same times%n", result.replaced());
         }
         if (result.leftOut() > 0) {
             out.printf(
@@ -93,9 +114,26 @@ final class HistoryImportCommand implements Callable<Integer> {
                     "skipped   %,d rows, because the history already contains ticks for those times%n",
                     result.leftOut());
         }
-        if (result.leftOut() > 0 && result.ticks() == 0 && calendar.equals(TradingCalendar.CONTINUOUS)) {
-            out.println(
-                    "note      without --calendar, a daily bar covers a UTC day and can overlap another date's ticks");
+        if (result.unfinished() > 0) {
+            out.printf(
+                    Locale.ROOT,
+                    "skipped   %,d bars or actions, because they end in the future (calendar %s)%n",
+                    result.unfinished(),
+                    calendar);
+        }
+        result.jumps().stream()
+                .limit(LISTED_JUMPS)
+                .forEach(jump -> out.printf(
+                        Locale.ROOT,
+                        "warning   %s jumps by a factor of %.3g on %s, %s%n",
+                        jump.symbol(),
+                        jump.ratio(),
+                        dates.dateOf(Instant.ofEpochMilli(jump.until())),
+                        jump.from() == jump.until()
+                                ? "once its split is applied. If the file is adjusted, import it again with --adjusted"
+                                : "and no split explains it"));
+        if (result.jumps().size() > LISTED_JUMPS) {
+            out.printf(Locale.ROOT, "warning   %,d more jumps%n", result.jumps().size() - LISTED_JUMPS);
         }
         if (result.madeFine()) {
             out.println("note      a price has more than 9 decimals, so prices now have 20 decimals in queries."

@@ -6,10 +6,12 @@ import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.record.RowBuilder;
+import dev.bourse.history.storage.BarStore;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.Journal;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
@@ -66,9 +68,10 @@ final class HistoryImportCommandTest {
                             "2025-03-04 15:00:01.000001,10,buy",
                             "2025-03-04 15:00:02,12,sell",
                             "2025-03-04 15:00:02,12,sell");
-            assertThat(query("FROM bars")).containsExactly("2025-03-04,2025-03-04 15:00,A,10,12,10,12,5,3,1,4,58");
+            assertThat(query("FROM bars"))
+                    .containsExactly("2025-03-04,2025-03-04 15:00,A,10,12,10,12,5,3,1,4,58,00:01:00,");
         }
-        assertThat(said).contains("imported  3 ticks and 1 bars", "replaced  3 rows");
+        assertThat(said).contains("imported  3 ticks and 1 bars", "replaced  4 stored rows");
     }
 
     @Test
@@ -92,18 +95,19 @@ final class HistoryImportCommandTest {
     }
 
     @Test
-    void aBarIsOneRowAndNoTradesAndGivesWayToANewerBarOrToTrades() throws IOException {
+    void aBarIsOneRowAndNoTradesAndGivesWayToANewerBar() throws IOException {
         load(BARS + "2025-02-28,A,10,12,9,11,100\n2025-03-03,A,11,13,10,12,200\n2025-03-04,A,12,14,11,13,300\n");
         assertThat(query("FROM ticks")).isEmpty();
 
         load(MORNING);
         load(BARS + "2025-03-03,A,11,13,10,12.5,250\n2025-03-04,A,12,14,11,13,300\n");
 
-        assertThat(said).contains("replaced  1 rows", "skipped   1 rows");
+        assertThat(said).contains("replaced  2 stored rows");
         assertThat(query("SELECT time, open, high, low, close, volume FROM bars ORDER BY time"))
                 .containsExactly(
                         "2025-02-28 00:00,10,12,9,11,100",
                         "2025-03-03 00:00,11,13,10,12.5,250",
+                        "2025-03-04 00:00,12,14,11,13,300",
                         "2025-03-04 15:00,10,12,10,12,5");
     }
 
@@ -123,7 +127,9 @@ final class HistoryImportCommandTest {
             journal.roll();
         }
         ParquetFiles files = new ParquetFiles(history);
-        files.convert(LocalDate.parse("2027-01-01"));
+        try (BarStore store = new BarStore(history, TradingCalendar.of("continuous"), folder.resolve("work"), 1)) {
+            store.convert(files, 2, 0);
+        }
         files.deleteBefore(LocalDate.parse("2026-01-01"));
 
         assertThat(query("SELECT price FROM ticks")).containsExactly("0.000000000123");
@@ -150,6 +156,23 @@ final class HistoryImportCommandTest {
 
         assertThat(load(MORNING + "never,A,1,1,buy\n")).isEqualTo(3);
         assertThat(history.imported().resolve("rejects.csv")).content().contains("never");
+    }
+
+    @Test
+    void warnsOfSplitSizedJumpsThatNoSplitExplains() throws IOException {
+        String raw = "date,symbol,close,split\n2025-03-03,A,700,1\n2025-03-04,A,101,%s\n";
+        load(raw.formatted(1));
+        assertThat(said).contains("warning   A jumps by a factor of 0.144 on 2025-03-04, and no split explains it");
+        load(raw.formatted(7));
+        assertThat(said).doesNotContain("warning");
+        load(raw.formatted(1).replace("700", "100"));
+        assertThat(said).contains("import it again with --adjusted");
+    }
+
+    @Test
+    void skipsABarThatHasNotEnded() throws IOException {
+        load(BARS + "2025-03-03,A,11,13,10,12,200\n2025-03-04,A,11,13,10,12,200\n2199-03-04,A,12,14,11,13,300\n");
+        assertThat(said).contains("and 2 bars", "skipped   1 bars");
     }
 
     @Test

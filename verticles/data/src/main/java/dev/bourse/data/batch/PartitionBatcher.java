@@ -3,14 +3,13 @@ package dev.bourse.data.batch;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PartitionMark;
 import dev.bourse.data.resume.RecentRecords;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the ticks of one partition into batches. Holds at most one batch, and with {@link OverflowPolicy#CONFLATE}
@@ -21,9 +20,6 @@ public final class PartitionBatcher {
 
     /** A batch may exceed its size by this many ticks, so that no quote or bar is split between two batches. */
     private static final int RECORD_TICKS = 5;
-
-    /** A seed batch takes no further instrument once it has this many ticks. */
-    private static final int SEED_TICKS = 8_192;
 
     private final BatchOutput output;
     private final int batchTicks;
@@ -44,20 +40,7 @@ public final class PartitionBatcher {
     private long sentWatermark;
     private boolean sentSinceHeartbeat;
 
-    private final SeedProgress seeds;
-    private Runnable seedHandler = () -> {};
-    private @Nullable Hold hold;
-
-    /**
-     * Holds the pending ticks back while other batches are sent ahead of them. Those batches carry the positions and
-     * the recent records from before the pending ticks, so the feeds resend these ticks after a crash.
-     */
-    private final class Hold {
-        private final Map<String, FeedPosition> positions = merged.isEmpty() ? output.positions() : heldPositions;
-        private final byte[] records = recent.toBytes();
-        private final ArrayDeque<TickBatchBuilder> ahead = new ArrayDeque<>();
-        private boolean hasSeeds;
-    }
+    private final WarmUpQueue warmUps;
 
     /**
      * Creates an empty batcher.
@@ -72,7 +55,7 @@ public final class PartitionBatcher {
         this.pending = new TickBatchBuilder(batchTicks + RECORD_TICKS);
         this.sequences = new Sequences(partitions);
         this.counters = counters;
-        this.seeds = new SeedProgress(sequences);
+        this.warmUps = new WarmUpQueue(sequences);
         this.recent = new RecentRecords(partitions);
         this.watermarks = new long[feeds];
     }
@@ -93,19 +76,18 @@ public final class PartitionBatcher {
             long size,
             int flags,
             long nowNanos) {
+        if (!inRecord && warmUps.blocks(instrument, time, false)) {
+            return false;
+        }
         boolean room = (inRecord && !pending.isFull()) || makeRoom(nowNanos);
         inRecord = room && TickFlags.isContinued(flags);
         shed = false;
         if (room) {
-            if (seeds.add(instrument, time, size, flags) && hold == null) {
-                hold(nowNanos);
-                seedHandler.run();
-            }
+
             add(instrument, firstSequence, time, price, size, flags, nowNanos);
             return true;
         }
-        boolean lossy = hold == null && !seeds.isNew(instrument) && mayBeLost(flags);
-        switch (lossy && merged.hasRoom(instrument, size, flags) ? policy : OverflowPolicy.BLOCK) {
+        switch (mayBeLost(flags) && merged.hasRoom(instrument, size, flags) ? policy : OverflowPolicy.BLOCK) {
             case BLOCK -> {
                 counters.blocked();
                 return false;
@@ -122,6 +104,25 @@ public final class PartitionBatcher {
                     counters.conflated();
                 }
             }
+        }
+        return true;
+    }
+
+    /** Adds a bar or a corporate action. Returns false if the feed must offer it again later. */
+    public boolean offer(int instrument, BarRecord record, boolean isCorrection, long nowNanos) {
+        shed = false;
+        if (warmUps.blocks(instrument, record.start(), isCorrection)) {
+            return false;
+        }
+        if (!inRecord && !makeRoom(nowNanos)) {
+            counters.blocked();
+            return false;
+        }
+        inRecord = false;
+        pending.add(instrument, 1, record.time(), 0, 0, 0, nowNanos);
+        pending.attach(record);
+        if (isCorrection) {
+            warmUps.corrected(instrument);
         }
         return true;
     }
@@ -170,75 +171,11 @@ public final class PartitionBatcher {
 
     /** What the next owner needs, including the batch that is being sent. */
     public PartitionMark mark() {
-        return new PartitionMark(sequences(), hold == null ? recent.toBytes() : hold.records);
+        return new PartitionMark(sequences(), recent.toBytes());
     }
 
-    /** The instruments that need seeds. */
-    public SeedProgress seeds() {
-        return seeds;
-    }
-
-    /** Sets the handler that is called when more seeds can be fetched. It must not call the batcher synchronously. */
-    public void seedHandler(Runnable handler) {
-        seedHandler = handler;
-    }
-
-    /** Whether seeds are waiting to be sent. */
-    public boolean hasSeeds() {
-        return hold != null && hold.hasSeeds;
-    }
-
-    /**
-     * Queues seeds ahead of the waiting live ticks. An instrument's seeds share a batch, so they are logged atomically.
-     */
-    public void seed(TickBatch ticks, long nowNanos) {
-        for (int next = 0; next < ticks.size(); ) {
-            TickBatchBuilder batch = new TickBatchBuilder(ticks.size());
-            long firstSequence = seeds.isWaiting(ticks.instrument(next)) ? 1 : 0;
-            for (int end = ticks.endOfInstrument(Math.min(next + SEED_TICKS, ticks.size()) - 1); next < end; next++) {
-                batch.add(
-                        ticks.instrument(next),
-                        firstSequence,
-                        ticks.time(next),
-                        ticks.price(next),
-                        ticks.size(next),
-                        ticks.flags(next),
-                        nowNanos);
-            }
-            Hold held = hold == null ? hold(nowNanos) : hold;
-            held.ahead.add(batch);
-            held.hasSeeds = true;
-        }
-    }
-
-    private Hold hold(long nowNanos) {
-        Hold held = new Hold();
-        if (!pending.isEmpty()) {
-            held.ahead.add(pending);
-            pending = new TickBatchBuilder(batchTicks + RECORD_TICKS);
-            addMerged(nowNanos);
-        }
-        hold = held;
-        return held;
-    }
-
-    /** Sends the batches that are ahead of the pending ticks, and returns whether these can be sent now. */
-    private boolean sendAhead() {
-        Hold held = hold;
-        while (held != null && !held.ahead.isEmpty() && output.ready()) {
-            TickBatchBuilder batch = held.ahead.remove();
-            counters.sent(batch.size());
-            batch.renumber(this::nextSequence);
-            output.send(sentWatermark, batch.ingestedNanos(), held.positions, batch::build);
-            if (held.ahead.isEmpty()) {
-                held.hasSeeds = false;
-                seedHandler.run();
-            }
-        }
-        if (held != null && held.ahead.isEmpty() && !seeds.isWaiting()) {
-            hold = null;
-        }
-        return hold == null && output.ready();
+    public WarmUpQueue warmUps() {
+        return warmUps;
     }
 
     /** Whether the last offered tick was dropped. */
@@ -248,7 +185,7 @@ public final class PartitionBatcher {
 
     /** Whether ticks wait to be sent. */
     public boolean holdsTicks() {
-        return !pending.isEmpty() || !merged.isEmpty() || hold != null;
+        return !pending.isEmpty() || !merged.isEmpty() || warmUps.hasQueued();
     }
 
     /**
@@ -256,8 +193,15 @@ public final class PartitionBatcher {
      * the end of a minute.
      */
     public void flush(long nowNanos) {
-        while (sendAhead() && !pending.isEmpty()) {
+        while (output.ready() && !pending.isEmpty()) {
             send(nowNanos);
+        }
+        while (output.ready() && warmUps.hasQueued()) {
+            output.send(sentWatermark, nowNanos, output.positions(), header -> {
+                TickBatch batch = warmUps.next(header);
+                recent.add(batch);
+                return batch;
+            });
         }
         if (!holdsTicks() && watermark() / MINUTE > sentWatermark / MINUTE && output.ready()) {
             send(nowNanos);
@@ -267,7 +211,7 @@ public final class PartitionBatcher {
     /** Sends a batch, even without ticks, if none was sent since the last call. Called once per second. */
     public void heartbeat(long nowNanos) {
         flush(nowNanos);
-        if (!sentSinceHeartbeat && sendAhead()) {
+        if (!sentSinceHeartbeat && output.ready()) {
             send(nowNanos);
         }
         sentSinceHeartbeat = false;
@@ -279,7 +223,7 @@ public final class PartitionBatcher {
 
     /** Sends full batches, and returns whether a tick can be added then. */
     private boolean makeRoom(long nowNanos) {
-        while (pending.size() >= batchTicks && sendAhead()) {
+        while (pending.size() >= batchTicks && output.ready()) {
             send(nowNanos);
         }
         return pending.size() < batchTicks;
@@ -310,8 +254,12 @@ public final class PartitionBatcher {
         int ticks = pending.size();
         long ingested = pending.isEmpty() ? nowNanos : pending.ingestedNanos();
         pending.renumber(this::nextSequence);
-        seeds.sent();
-        output.send(watermark, ingested, merged.isEmpty() ? output.positions() : heldPositions, pending::build);
+
+        output.send(
+                watermark,
+                ingested,
+                merged.isEmpty() ? output.positions() : heldPositions,
+                header -> warmUps.sent(pending.build(header)));
         if (ticks > batchTicks) {
             pending = new TickBatchBuilder(batchTicks + RECORD_TICKS);
         }
@@ -323,7 +271,7 @@ public final class PartitionBatcher {
         counters.sent(ticks);
     }
 
-    /** Ticks are numbered when they are sent, because seeds can overtake them. Those without a sequence keep 0. */
+    /** Ticks are numbered when they are sent. Those without a sequence keep 0. */
     private long nextSequence(long instrument, long first) {
         return first == 0 ? 0 : sequences.next((int) instrument, first);
     }

@@ -47,11 +47,11 @@ public final class PartitionBatchers {
         return batchers[partitions.of(instrument)];
     }
 
-    /** Whether any partition is fetching or logging seeds. */
+    /** Whether ticks are waiting for a warm-up. */
     public boolean isSeeding() {
         return Arrays.stream(batchers)
                 .anyMatch(batcher -> batcher != null
-                        && (batcher.hasSeeds() || batcher.seeds().isWaiting()));
+                        && (batcher.warmUps().hasQueued() || batcher.warmUps().waiting() != WarmUpQueue.Wait.NONE));
     }
 
     /** The owned partitions. */

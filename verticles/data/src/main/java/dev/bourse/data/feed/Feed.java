@@ -39,6 +39,11 @@ public interface Feed {
         return !needsInstruments();
     }
 
+    /** Whether the feed may start in the past, so that its warm-up must end at its first tick. */
+    default boolean replays() {
+        return false;
+    }
+
     /** Whether the feed relies on existing instruments instead of defining symbols itself. */
     default boolean needsInstruments() {
         return false;

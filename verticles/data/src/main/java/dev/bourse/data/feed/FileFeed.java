@@ -76,6 +76,11 @@ public final class FileFeed implements Feed {
     }
 
     @Override
+    public boolean replays() {
+        return true;
+    }
+
+    @Override
     public boolean waits() {
         return true;
     }

@@ -3,7 +3,11 @@ package dev.bourse.data.feed;
 import dev.bourse.data.vendor.NdjsonBody;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
+import dev.bourse.market.bar.BarColumns;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.Tokens;
@@ -11,11 +15,14 @@ import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Processes one request to the HTTP feed. */
@@ -24,6 +31,7 @@ final class HttpTickRequest {
     private static final String VENDOR = "Bourse-Vendor";
     private static final String ANONYMOUS = "anonymous";
     private static final String BEARER = "Bearer ";
+    private static final long LOOKUP_MILLIS = 10_000;
 
     private final HttpFeed feed;
     private final HttpServerRequest request;
@@ -98,6 +106,7 @@ final class HttpTickRequest {
 
     private void take(Vendor vendor, NdjsonBody body) {
         connection.processing();
+        long received = feed.context().node().clock().nanos();
         long losses = vendor.losses();
         long localLosses = feed.localVendor().losses();
         BodyIntake.take(feed, body, roomMillis)
@@ -106,7 +115,32 @@ final class HttpTickRequest {
                     return feed.awaitLogged(PendingRequests.Awaited.of(vendor, losses, feed.localVendor(), localLosses))
                             .map(safe -> safe ? Outcome.of(all) : Outcome.UNSAFE);
                 })
+                .compose(outcome -> countResends(body, received).map(outcome))
                 .onSuccess(outcome -> answer(outcome, body));
+    }
+
+    /** The history ignores resends in any case, so a failed lookup only affects the counts in the response. */
+    private Future<?> countResends(NdjsonBody body, long receivedNanos) {
+        List<String> symbols = new ArrayList<>();
+        List<BarRecord> bars = new ArrayList<>();
+        body.forEachUnverified((symbol, bar) -> {
+            symbols.add(symbol);
+            bars.add(bar);
+        });
+        return bars.isEmpty()
+                ? Future.succeededFuture()
+                : feed.context()
+                        .node()
+                        .vertx()
+                        .eventBus()
+                        .<Integer>request(
+                                WarmUpRequest.STORED,
+                                ByteSnapshot.save(
+                                        WarmUpRequest.STORED,
+                                        new WarmUpRequest.Versions(symbols, BarColumns.encode(bars), receivedNanos)),
+                                new DeliveryOptions().setSendTimeout(LOOKUP_MILLIS))
+                        .onSuccess(stored -> body.resent(stored.body()))
+                        .otherwiseEmpty();
     }
 
     private enum Outcome {
@@ -155,6 +189,7 @@ final class HttpTickRequest {
         return new Api.TickReceipt()
                 .lines(body.lines())
                 .accepted(body.accepted())
+                .corrected(body.corrected())
                 .repeated(body.repeated())
                 .rejected(body.rejected())
                 .lastSequence(body.vendor().lastSequence())

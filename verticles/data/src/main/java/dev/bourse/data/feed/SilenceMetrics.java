@@ -4,7 +4,6 @@ import dev.bourse.data.silence.Silence;
 import dev.bourse.data.vendor.VendorTarget;
 import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.market.message.BarPrice;
 import dev.bourse.platform.cluster.Node;
 import java.time.Duration;
 import java.util.HashMap;
@@ -67,9 +66,7 @@ final class SilenceMetrics {
     VendorTarget following(VendorTarget target, Duration pollInterval) {
         return (vendor, sequence, tick, outcome) -> target.offer(vendor, sequence, tick, outcome.andThen(verdict -> {
             if (verdict.kind() == RecordVerdict.Kind.ACCEPTED) {
-                heard(
-                        vendor.name(),
-                        Math.max(pollInterval.toMillis(), tick.isBar() ? BarPrice.lengthMillis(tick.size()) : 0));
+                heard(vendor.name(), Math.max(pollInterval.toMillis(), tick.barMillis()));
             }
         }));
     }

@@ -2,6 +2,7 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.tick.LiveTick;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.BarRecord;
 import java.util.function.Consumer;
 
 /** Accepts ticks from one feed. Call it on the data verticle's context. */
@@ -24,8 +25,14 @@ public interface TickIntake {
      */
     Result offer(int instrument, long firstSequence, long time, long price, long size, int flags);
 
+    /** Offers a bar or a corporate action. */
+    Result offer(int instrument, BarRecord record);
+
     /** Offers all ticks in a record. If the first tick fits, the rest are accepted into the same batch. */
     default Result offer(LiveTick tick) {
+        if (tick.record() != null) {
+            return offer(tick.instrument(), tick.record());
+        }
         Result result = offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
         return result == Result.ACCEPTED && tick.next() != null ? offer(tick.next()) : result;
     }
@@ -43,7 +50,7 @@ public interface TickIntake {
     /** Declares that any further ticks for this partition from before {@code time} are late. */
     void watermark(int partition, long time);
 
-    /** Whether ticks are waiting behind seeds from the imported history. */
+    /** Whether ticks are waiting for a warm-up. */
     default boolean isSeeding() {
         return false;
     }

@@ -27,7 +27,7 @@ final class Fingerprints {
     }
 
     void remove(long time, long hash) {
-        int index = find(entry(time, hash), 0);
+        int index = find(entry(time, hash));
         if (index >= 0) {
             size--;
             System.arraycopy(entries, index + 1, entries, index, size - index);
@@ -35,11 +35,14 @@ final class Fingerprints {
     }
 
     boolean contains(long time, long hash) {
-        return find(entry(time, hash), 0) >= 0;
+        return find(entry(time, hash)) >= 0;
     }
 
-    boolean containsSecond(long time) {
-        return find(entry(time, 0), HASH_BITS) >= 0;
+    /** Whether an entry lies in the seconds of {@code [from, until)}. */
+    boolean containsBetween(long from, long until) {
+        return Arrays.stream(entries, 0, size)
+                .map(entry -> (entry >>> HASH_BITS) * 1_000)
+                .anyMatch(time -> time >= from && time < until);
     }
 
     boolean hasForgotten(long time) {
@@ -69,9 +72,9 @@ final class Fingerprints {
                 .reduce(forgotten, Math::max);
     }
 
-    private int find(long entry, int ignoredBits) {
+    private int find(long entry) {
         int index = size - 1;
-        while (index >= 0 && (entries[index] ^ entry) >>> ignoredBits != 0) {
+        while (index >= 0 && entries[index] != entry) {
             index--;
         }
         return index;

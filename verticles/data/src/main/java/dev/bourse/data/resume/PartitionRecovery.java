@@ -93,9 +93,7 @@ public final class PartitionRecovery {
             for (int i = 0; i < ticks.size(); i++) {
                 raise(partitions.slot(ticks.instrument(i)), ticks.sequence(i));
             }
-            if (!ticks.isSeed()) {
-                recent.add(ticks);
-            }
+            recent.add(ticks);
             read = entry.sequence();
         }
     }

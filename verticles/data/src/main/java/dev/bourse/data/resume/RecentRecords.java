@@ -2,14 +2,19 @@ package dev.bourse.data.resume;
 
 import dev.bourse.data.tick.LiveTick;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.BarColumns;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.ByteSnapshot;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.partition.Partitions;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
@@ -68,6 +73,9 @@ public final class RecentRecords {
     /** The verdict on a record, given the earlier ones of its instrument. */
     public RecordVerdict check(LiveTick tick, long latenessMillis) {
         Series series = seriesOf(tick);
+        if (tick.record() != null) {
+            return series.check(tick.record());
+        }
         return switch (TickFlags.kind(tick.flags())) {
             case TickFlags.TRADE -> tick.isBar() ? series.checkBar(tick) : series.checkTrade(tick, latenessMillis);
             case TickFlags.CANCEL -> series.checkCancel(tick);
@@ -82,12 +90,25 @@ public final class RecentRecords {
     }
 
     /** Remembers the records of a batch from the log. */
-    void add(TickBatch ticks) {
+    public void add(TickBatch ticks) {
+        if (ticks.isSeed()) {
+            for (int i = 0; i < ticks.size(); i++) {
+                if (ticks.payload(i) instanceof WarmUp warmUp && warmUp.until() > 0) {
+                    Series series = seriesOf(new LiveTick(ticks.instrument(i), warmUp.until(), 0, 0, 0));
+                    if (warmUp.until() - 1 > series.latestPrice) {
+                        series.latestPrice = warmUp.until() - 1;
+                        series.bars.forget(series.latestPrice);
+                    }
+                }
+            }
+            return;
+        }
         Deque<LiveTick> records = new ArrayDeque<>();
         for (int i = ticks.size() - 1; i >= 0; i--) {
             LiveTick rest = TickFlags.isContinued(ticks.flags(i)) ? records.poll() : null;
             records.push(new LiveTick(
-                    ticks.instrument(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i), rest));
+                    ticks.instrument(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i), rest, (BarRecord)
+                            ticks.payload(i)));
         }
         records.stream().filter(tick -> !TickFlags.isInvented(tick.flags())).forEach(this::add);
     }
@@ -95,6 +116,8 @@ public final class RecentRecords {
     private Series seriesOf(LiveTick tick) {
         return byInstrument.computeIfAbsent(tick.instrument(), instrument -> {
             Series series = new Series();
+            // The history may have earlier bars.
+            series.bars.forget(tick.time() - 1_000);
             if (inherited.get(partitions.slot(instrument))) {
                 // Its earlier trades came from another feed or release.
                 series.trades.forget(tick.time());
@@ -115,6 +138,10 @@ public final class RecentRecords {
         return mix(mix(mix(mix(rest) + tick.price()) + tick.size()) + decimals);
     }
 
+    private static long hash(BarRecord record) {
+        return Arrays.stream(BarColumns.row(record)).reduce(0, (sum, value) -> mix(sum + value));
+    }
+
     private static long mix(long value) {
         return (value ^ (value >>> Integer.SIZE)) * 0x9e3779b97f4a7c15L;
     }
@@ -133,6 +160,43 @@ public final class RecentRecords {
         private long latestSplit = -1;
         private long splitHash;
 
+        RecordVerdict check(BarRecord record) {
+            boolean intraday = record.kind() == BarRecord.Kind.INTRADAY;
+            boolean follows =
+                    !record.has(BarRecord.DELETED) && (intraday ? record.start() : record.time()) > latestPrice;
+            if (follows && intraday) {
+                return RecordVerdict.ACCEPTED;
+            }
+            if (bars.contains(record.time(), hash(record))) {
+                return RecordVerdict.REPEATED;
+            }
+            if (intraday
+                    && !record.has(BarRecord.DELETED)
+                    && (trades.containsBetween(record.start(), record.end())
+                            || (barMillis > 0
+                                    && record.end() - record.start() != barMillis
+                                    && bars.containsBetween(record.start(), record.end() + barMillis - 1_000)))) {
+                return RecordVerdict.OVERLAP;
+            }
+            if (follows && !bars.containsBetween(record.time() - 999, record.end())) {
+                return RecordVerdict.ACCEPTED;
+            }
+            return bars.hasForgotten(record.time()) ? RecordVerdict.UNVERIFIED : RecordVerdict.CORRECTED;
+        }
+
+        void add(BarRecord record, int limit) {
+            bars.add(record.time(), hash(record), limit);
+            // An official daily bar starts before the latest price, and extended hours can follow it.
+            if (record.kind().isBar() && !record.has(BarRecord.DELETED) && record.start() > latestPrice) {
+                latestPrice = record.time();
+                if (record.kind() == BarRecord.Kind.INTRADAY) {
+                    latestBar = latestPrice;
+                    barMillis = record.end() - record.start();
+                }
+            }
+        }
+
+        /** The rule of data version 4, which has no corrections. */
         RecordVerdict checkBar(LiveTick bar) {
             long length = BarPrice.lengthMillis(bar.size());
             if (bar.time() - length >= latestPrice) {
@@ -141,20 +205,16 @@ public final class RecentRecords {
             if (bars.contains(bar.time(), hash(bar))) {
                 return RecordVerdict.REPEATED;
             }
-            if (length != barMillis || bar.time() > latestBar) {
-                return RecordVerdict.OVERLAP;
-            }
-            if (bars.containsSecond(bar.time())) {
-                return RecordVerdict.BAR_CHANGED;
-            }
-            return bars.hasForgotten(bar.time()) ? RecordVerdict.TOO_OLD : RecordVerdict.OUT_OF_ORDER;
+            return RecordVerdict.OUT_OF_ORDER;
         }
 
         RecordVerdict checkTrade(LiveTick trade, long latenessMillis) {
             if (trade.time() <= latestBar) {
                 return RecordVerdict.OVERLAP;
             }
-            return trade.time() < latestPrice - latenessMillis ? RecordVerdict.LATE : RecordVerdict.ACCEPTED;
+            return trade.time() < latestPrice - latenessMillis && DataVersion.ofCluster() < 5
+                    ? RecordVerdict.LATE
+                    : RecordVerdict.ACCEPTED;
         }
 
         RecordVerdict checkCancel(LiveTick cancel) {
@@ -174,6 +234,10 @@ public final class RecentRecords {
         }
 
         void add(LiveTick tick, int limit) {
+            if (tick.record() != null) {
+                add(tick.record(), limit);
+                return;
+            }
             long time = tick.time();
             switch (TickFlags.kind(tick.flags())) {
                 case TickFlags.TRADE -> {

@@ -3,13 +3,14 @@ package dev.bourse.data.venue;
 import dev.bourse.data.tick.LiveTick;
 import dev.bourse.data.venue.StockEvent.MinuteBar;
 import dev.bourse.data.venue.StockEvent.Sale;
-import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.calendar.DayPhase;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -17,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.IntSupplier;
@@ -294,22 +294,24 @@ public final class StockSequence {
         boolean valid = verdict == RecordVerdict.ACCEPTED;
         if (!valid) {
             ticks.count(verdict, symbol + " " + bar);
-        } else if (inSession) {
-            Map<BarPrice, BigDecimal> parts =
-                    Map.of(BarPrice.OPEN, bar.open(), BarPrice.HIGH, bar.high(), BarPrice.LOW, bar.low());
-            for (BarPrice part : BarPrice.inOrder(close.compareTo(bar.open()) >= 0)) {
-                BigDecimal price = parts.get(part);
-                if (price != null) {
-                    queue(ticks.tick(last, new Level(price, BigDecimal.ZERO), part.flags() | auction));
-                }
-            }
         }
         translated = new Place(bar.start() + MINUTE, 0);
         floor = translated;
-        int flags = inSession
-                ? BarPrice.CLOSE.flags() | auction
-                : TickFlags.NO_COUNT | TickFlags.VOLUME_ONLY | TickFlags.FORM_T;
-        queue(valid ? ticks.tick(last, bar.closeAndVolume(), flags) : null);
+        if (valid && inSession) {
+            Bar.Prices prices = new Bar.Prices(bar.open(), bar.high(), bar.low(), close);
+            queue(ticks.bar(
+                    BarRecord.of(
+                            BarRecord.Kind.INTRADAY,
+                            bar.start() / MILLI,
+                            last + 1,
+                            prices,
+                            bar.closeAndVolume().size(),
+                            auction),
+                    new RegularHours(HOURS)));
+        } else if (valid) {
+            queue(ticks.tick(
+                    last, bar.closeAndVolume(), TickFlags.NO_COUNT | TickFlags.VOLUME_ONLY | TickFlags.FORM_T));
+        }
     }
 
     private @Nullable LiveTick tick(Sale sale, int kind) {

@@ -4,6 +4,8 @@ import dev.bourse.data.tick.LiveTick;
 import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.PriceRules;
@@ -70,6 +72,13 @@ final class VenueTicks {
                 price.unscaledValue().longValue(),
                 size.unscaledValue().longValue(),
                 PriceRules.markEmptySide(price.signum(), size.signum(), flags) | extra);
+    }
+
+    /** Null if the bar's time or close is out of range, which counts as a rejection. */
+    @Nullable
+    LiveTick bar(BarRecord bar, RegularHours hours) {
+        Level close = new Level(bar.prices().close(), bar.toBar().totals().volume());
+        return tick(bar.time(), close, TickFlags.BAR_CLOSE) == null ? null : LiveTick.of(instrument, bar, hours);
     }
 
     private static BigDecimal scaled(BigDecimal number, int minDecimals) {

@@ -3,6 +3,8 @@ package dev.bourse.history.query;
 import dev.bourse.files.library.DuckDb;
 import dev.bourse.history.query.QueryException.Reason;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.LegacyBars;
+import dev.bourse.history.table.BarSql;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.TickSql;
@@ -131,6 +133,7 @@ final class QuerySandbox implements AutoCloseable {
                 case TICKS -> TickSql.VIEWS;
                 case TRADES -> Map.of("raw_trades", UnaryOperator.identity(), table.wireName(), this::standing);
                 case SIGNALS -> redacted ? Map.of() : Map.of(table.wireName(), HistorySql::withSignalIds);
+                case NEW_BARS -> Map.of();
                 case AMENDMENTS, BOOKS -> Map.of(table.wireName(), UnaryOperator.identity());
             };
             for (Map.Entry<String, UnaryOperator<String>> view : ofTable.entrySet()) {
@@ -147,19 +150,16 @@ final class QuerySandbox implements AutoCloseable {
                 define(name, HistorySql.withSignalIds(SignalViews.rows(history, name)));
             }
         }
-        if (all || words.contains(HistorySql.BARS)) {
-            define(HistorySql.BARS, history.allBars());
-        }
-        if (words.contains(RecordedScores.TICKS)) {
-            define(
-                    RecordedScores.TICKS,
-                    HistorySql.rows(HistoryTable.TICKS, history.files(HistoryTable.TICKS.wireName())));
-        }
-        if (words.contains(RecordedScores.BARS)) {
-            define(
-                    RecordedScores.BARS,
-                    HistorySql.barsView(
-                            history.barFiles(HistorySql.BARS), history.files(HistoryTable.TICKS.wireName())));
+        for (String name : BarSql.VIEWS.keySet()) {
+            if (words.contains(name) && LegacyBars.isUnconverted(history)) {
+                throw new QueryException(
+                        Reason.INVALID,
+                        name
+                                + ": the bars of release 0.4.0 are not converted yet. Start Bourse, which converts them in the background");
+            }
+            if (all || words.contains(name)) {
+                define(name, history.barView(name));
+            }
         }
     }
 

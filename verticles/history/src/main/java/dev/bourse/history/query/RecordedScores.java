@@ -2,9 +2,11 @@ package dev.bourse.history.query;
 
 import dev.bourse.history.record.RecordedSignal;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.table.BarSql;
 import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  * time.
  */
 public final class RecordedScores implements AutoCloseable {
-    /** These views exclude imports, whose prices may already be adjusted for later splits. */
-    static final String BARS = "recorded_bars";
-
-    static final String TICKS = "recorded_ticks";
+    /** Imports count only where they correct a feed's day. Otherwise, they may be adjusted without saying so. */
+    private static final String FED = " SEMI JOIN (SELECT symbol, epoch_ms(start)::DATE AS day FROM (%s) WHERE NOT "
+            + BarSql.has(BarRecord.IMPORTED) + " AND kind <> " + BarRecord.Kind.ROLLUP.ordinal()
+            + ") USING (symbol, day)";
 
     private static final long DAY = 86_400_000;
 
@@ -53,10 +56,10 @@ public final class RecordedScores implements AutoCloseable {
     private final Map<Integer, List<SplitFactor>> splits = new HashMap<>();
     private Set<String> scoredFiles = Set.of();
     private long latestMinute;
+    private long scoredVersion;
     private volatile boolean closed;
 
-    /** @param firstBar bars that start at this time or later open in new shares */
-    private record SplitFactor(long time, long firstBar, double factor) {}
+    private record SplitFactor(long time, double factor) {}
 
     /** @param megabytes the memory limit of each query */
     public RecordedScores(HistoryFolder history, TradingCalendar calendar, int megabytes) {
@@ -82,24 +85,37 @@ public final class RecordedScores implements AutoCloseable {
                 .filter(file -> !scoredFiles.contains(file))
                 .mapToLong(RecordedScores::dayOf)
                 .reduce(latestMinute, Math::min);
+        long[] latest = {changed, scoredVersion};
+        scan(
+                "SELECT epoch_ms(min(time)) - " + DAY + ", max(version) FROM ("
+                        + BarSql.versions(history.paths(BarSql.DATED, year -> true)) + ") WHERE NOT " + BarSql.DERIVED
+                        + " AND version > " + scoredVersion + " HAVING count(*) > 0",
+                row -> Arrays.setAll(latest, row::whole));
+        changed = Math.max(0, Math.min(changed, latest[0]));
         latestMinute = changed;
         long from = changed == 0 ? 0 : hours.at(changed).start();
-        scorer.retain(files.stream().mapToLong(RecordedScores::dayOf).min().orElse(0), from);
+        scorer.retain(
+                history.days(HistoryTable.SIGNALS.wireName()).stream()
+                        .findFirst()
+                        .map(day -> LocalDate.parse(day).toEpochDay() * DAY)
+                        .orElse(0L),
+                from);
         NavigableMap<Long, Long> minutes = rowsByMinute(from);
-        readSplits(from);
+        readSplits();
         for (RegularHours.Day date :
                 minutes.keySet().stream().map(hours::at).distinct().toList()) {
             score(date, minutes.subMap(date.start(), date.end()));
         }
         scoredFiles = files;
+        scoredVersion = latest[1];
         latestMinute = minutes.isEmpty() ? changed : minutes.lastKey();
         return scorer.scores();
     }
 
     /** File names are never reused, so a new name reveals late data for its day. */
     private Set<String> parquetFiles() {
-        return Stream.of(HistoryTable.TICKS, HistoryTable.SIGNALS)
-                .map(table -> history.files(table.wireName()))
+        return Stream.of(BarSql.INTRADAY, HistoryTable.SIGNALS.wireName())
+                .map(history::files)
                 .flatMap(files -> Stream.concat(files.merged().stream(), files.parts().stream()))
                 .filter(file -> !file.endsWith(HistoryFiles.TYPES))
                 .collect(Collectors.toSet());
@@ -111,7 +127,7 @@ public final class RecordedScores implements AutoCloseable {
 
     private NavigableMap<Long, Long> rowsByMinute(long from) throws IOException {
         NavigableMap<Long, Long> rows = new TreeMap<>();
-        for (String table : List.of(BARS, "signals")) {
+        for (String table : List.of(bars(from, Long.MAX_VALUE), "signals")) {
             scan(
                     "SELECT epoch_ms(date_trunc('minute', time)), count(*) FROM " + table + since(from) + " GROUP BY 1",
                     row -> rows.merge(row.whole(0), row.whole(1), Math::max));
@@ -119,33 +135,40 @@ public final class RecordedScores implements AutoCloseable {
         return rows;
     }
 
-    /**
-     * A bar that starts before a split still opens in new shares if all its ticks follow the split. The ticks of a long
-     * bar are recorded in its first minute, so only their sequence shows that.
-     */
-    private void readSplits(long from) throws IOException {
-        splits.values().forEach(known -> known.removeIf(split -> split.time >= from));
-        List<Cells> found = new ArrayList<>();
+    private void readSplits() throws IOException {
+        splits.clear();
         scan(
-                "SELECT symbol, epoch_ms(time), price::DOUBLE / quantity, min(sequence) FROM " + TICKS + since(from)
-                        + " AND kind = 'split' AND price > 0 AND quantity > 0 GROUP BY ALL",
-                found::add);
-        for (Cells split : found) {
-            long time = split.whole(1);
-            String firstBar = """
-                    SELECT least(min(start), %1$s + 1) FROM (
-                      SELECT epoch_ms(date_trunc('minute', time)) AS start FROM %2$s AND symbol = %3$s AND kind IS NULL
-                      GROUP BY 1 HAVING bool_and(epoch_ms(time) > %1$s
-                        OR sequence > %4$s AND (epoch_ms(time) = %1$s OR coalesce(flags, 0) & %5$s != 0)))
-                    """.formatted(
-                    time,
-                    TICKS + between(hours.at(time).start(), hours.at(time).end()),
-                    HistorySql.quoted(split.text(0)),
-                    split.whole(3),
-                    TickFlags.LONG_BAR | TickFlags.DAILY_BAR);
-            List<SplitFactor> known = splits.computeIfAbsent(numberOf(split.text(0)), absent -> new ArrayList<>());
-            scan(firstBar, row -> known.add(new SplitFactor(time, row.whole(0), split.real(2))));
-        }
+                "SELECT DISTINCT symbol, start, close / volume FROM ("
+                        + BarSql.live(history.paths(BarSql.DATED, year -> true), BarSql.is(BarRecord.Kind.SPLIT))
+                        + ") WHERE volume > 0",
+                row -> splits.computeIfAbsent(numberOf(row.text(0)), absent -> new ArrayList<>())
+                        .add(new SplitFactor(
+                                row.whole(1) % DAY == 0
+                                        ? hours.named(row.whole(1)).start()
+                                        : row.whole(1),
+                                row.real(2))));
+    }
+
+    /** The opens of the stored bars, each with the millisecond whose shares it is in. */
+    private String bars(long from, long until) {
+        List<String> intraday = history.paths(BarSql.INTRADAY, day -> {
+            long start = LocalDate.parse(day).toEpochDay() * DAY;
+            return start + DAY > from && start < until;
+        });
+        List<String> dated = history.paths(BarSql.DATED, year -> true);
+        String period = "start >= " + from + " AND start < " + until;
+        return """
+        (FROM (SELECT symbol, date_trunc('minute', epoch_ms(start)) AS time, epoch_ms(start)::DATE AS day, kind, start,
+          open / pow(10, price_decimals) AS open, greatest(adjusted_until, if(%s, start, start + length - 1)) AS shares_at
+        FROM (%s UNION ALL %s) WHERE NOT %s AND flags & %5$s <> %5$s) %6$s)
+        """.formatted(
+                        BarSql.has(BarRecord.COMPUTED),
+                        BarSql.live(intraday, period),
+                        BarSql.live(dated, period + " AND " + BarSql.is(BarRecord.Kind.DAILY)),
+                        BarSql.has(BarRecord.DELETED | BarRecord.PARTIAL | BarRecord.MIDS),
+                        TickFlags.VOLUME_ONLY,
+                        FED.formatted(BarSql.versions(intraday) + " UNION ALL FROM (" + BarSql.versions(dated)
+                                + ") WHERE " + period));
     }
 
     private void score(RegularHours.Day date, Map<Long, Long> rowsByMinute) throws IOException {
@@ -154,26 +177,29 @@ public final class RecordedScores implements AutoCloseable {
         long rows = 0;
         for (Map.Entry<Long, Long> minute : rowsByMinute.entrySet()) {
             if (rows >= ROWS_PER_QUERY) {
-                read(between(from, minute.getKey()), input);
+                read(from, minute.getKey(), input);
                 from = minute.getKey();
                 rows = 0;
             }
             rows += minute.getValue();
         }
-        read(between(from, date.end()), input);
+        read(from, date.end(), input);
         input.finish();
     }
 
-    private void read(String period, Scorer.DateInput input) throws IOException {
-        String tradable = period + " AND NOT starts_with(symbol, '^')";
-        scan("SELECT symbol, epoch_ms(time), open::DOUBLE FROM " + BARS + tradable + " AND open IS NOT NULL", row -> {
-            int instrument = numberOf(row.text(0));
-            double price = row.real(2);
-            for (SplitFactor split : splits.getOrDefault(instrument, List.of())) {
-                price *= row.whole(1) >= split.firstBar ? split.factor : 1;
-            }
-            input.open(instrument, row.whole(1), price);
-        });
+    private void read(long from, long until, Scorer.DateInput input) throws IOException {
+        String tradable = between(from, until) + " AND NOT starts_with(symbol, '^')";
+        scan(
+                "SELECT DISTINCT ON (symbol, time) symbol, epoch_ms(time), open, shares_at FROM " + bars(from, until)
+                        + tradable + " ORDER BY kind, start",
+                row -> {
+                    int instrument = numberOf(row.text(0));
+                    double price = row.real(2);
+                    for (SplitFactor split : splits.getOrDefault(instrument, List.of())) {
+                        price *= row.whole(3) >= split.time ? split.factor : 1;
+                    }
+                    input.open(instrument, row.whole(1), price);
+                });
         scan(
                 "SELECT engine, version, class, symbol, epoch_ms(date_trunc('minute', time)), count(*) FROM signals"
                         + tradable + " AND NOT " + RecordedSignal.isNeutral() + " GROUP BY ALL",

@@ -1,6 +1,8 @@
 package dev.bourse.history.record;
 
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
@@ -37,6 +39,7 @@ public final class BatchRows {
     private final Map<Integer, Instrument> known = new HashMap<>();
 
     private Universe seen = Universe.EMPTY;
+    private long latestVersion;
 
     public BatchRows(RowBuilder rows) {
         this.rows = rows;
@@ -86,7 +89,9 @@ public final class BatchRows {
     public static LongStream times(Batch batch) {
         return switch (batch) {
             case TickBatch ticks ->
-                IntStream.range(0, ticks.isSeed() ? 0 : ticks.size()).mapToLong(ticks::time);
+                IntStream.range(0, ticks.isSeed() ? 0 : ticks.size())
+                        .filter(i -> ticks.payload(i) == null)
+                        .mapToLong(ticks::time);
             case SignalBatch signals ->
                 signals.signals().stream().mapToLong(signal -> signal.cause().time());
             case StateBatch states -> LongStream.empty();
@@ -99,14 +104,27 @@ public final class BatchRows {
         }
         long shift = 0;
         for (int i = 0; i < ticks.size(); i++) {
-            // The ticks of a longer bar are recorded in its first minute, where an import puts the same bar.
+            // Data version 4 records the ticks of a longer bar in its first minute.
             if (BarPrice.isOpen(ticks.flags(i))) {
                 shift = Math.max(0, BarPrice.lengthMillis(ticks.size(i)) - BarSize.MINUTE.nominalMillis());
             }
             long time = ticks.time(i) - shift;
             shift = TickFlags.isBarPart(ticks.flags(i)) ? shift : 0;
             Instrument instrument = known.get(ticks.instrument(i));
-            // Dividends are not recorded, because they change no recorded price. An invented past has not happened.
+            if (ticks.payload(i) instanceof BarRecord record) {
+                if (instrument != null && record.kind() == BarRecord.Kind.SPLIT && !record.has(BarRecord.DELETED)) {
+                    // It divides the bar of its minute.
+                    addTick(
+                            instrument,
+                            time * MICROS,
+                            ticks.sequence(i),
+                            record.close(),
+                            record.volume(),
+                            TickFlags.SPLIT | TickFlags.RECORD);
+                }
+                continue;
+            }
+            // Dividends go to the bar store, and synthetic history is not recorded.
             boolean recorded = TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND
                     && ticks.flags(i) != TickFlags.TOPIC_WATERMARK
                     && !TickFlags.isInvented(ticks.flags(i));
@@ -114,6 +132,37 @@ public final class BatchRows {
                 addTick(instrument, time * MICROS, ticks.sequence(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             }
         }
+    }
+
+    /**
+     * Adds a batch's bars and corporate actions to other rows. Returns the earliest time whose bars the batch changes.
+     */
+    public long addBars(TickBatch ticks, RowBuilder bars, RegularHours hours) {
+        long earliest = Long.MAX_VALUE;
+        Map<Integer, Long> versions = new HashMap<>();
+        long first = Math.max(latestVersion + 1, ticks.header().publishedNanos());
+        for (int i = 0; i < ticks.size() && !ticks.isSeed(); i++) {
+            int kind = TickFlags.kind(ticks.flags(i));
+            earliest = Math.min(earliest, kind == TickFlags.SPLIT ? 0 : ticks.time(i));
+            BarRecord record = (BarRecord) ticks.payload(i);
+            Instrument instrument =
+                    record != null || kind == TickFlags.DIVIDEND ? known.get(ticks.instrument(i)) : null;
+            if (instrument != null) {
+                if (record == null) {
+                    record = BarRecord.amount(
+                            BarRecord.Kind.DIVIDEND,
+                            ticks.time(i),
+                            BigDecimal.valueOf(
+                                    ticks.price(i),
+                                    instrument.priceDecimals() + TickFlags.extraPriceDecimals(ticks.flags(i))));
+                }
+                long version = versions.merge(instrument.id(), first, (earlier, same) -> earlier + 1);
+                latestVersion = Math.max(latestVersion, version);
+                earliest = Math.min(earliest, record.kind().isBar() ? record.start() : 0);
+                BarVersion.of(instrument.symbol(), version, record, hours).addTo(bars);
+            }
+        }
+        return earliest;
     }
 
     /** Adds the row of one tick. */

@@ -1,10 +1,13 @@
 package dev.bourse.history.storage;
 
+import dev.bourse.history.table.BarSql;
 import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.ImportSql;
 import dev.bourse.history.table.Segments;
+import dev.bourse.history.table.TickSql;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,8 +16,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,12 +38,14 @@ public record HistoryFolder(Path path) {
     private static final String DAY_OF_TYPES = "0001-01-01";
 
     private static final String COLUMNS = "columns";
-    private static final String REVISION = "revision";
+
     private static final String TICKS = HistoryTable.TICKS.wireName();
 
     /** The names of all tables with files. */
     public static List<String> tables() {
-        return Stream.concat(Stream.of(HistoryTable.values()).map(HistoryTable::wireName), Stream.of(HistorySql.BARS))
+        return Stream.concat(
+                        Stream.of(HistoryTable.values()).map(HistoryTable::wireName),
+                        Stream.of(BarSql.INTRADAY, BarSql.DATED))
                 .toList();
     }
 
@@ -79,7 +90,7 @@ public record HistoryFolder(Path path) {
     public List<Path> tableFolders() {
         return Stream.concat(
                         tables().stream().flatMap(table -> Stream.of(table(table), journal(table))),
-                        Stream.of(imported().resolve(TICKS), imported().resolve(HistorySql.BARS)))
+                        Stream.of(imported().resolve(TICKS)))
                 .toList();
     }
 
@@ -102,12 +113,7 @@ public record HistoryFolder(Path path) {
         return imported().resolve(TICKS).resolve(HistoryFiles.dayFolder(day)).resolve(TICKS + HistoryFiles.PARQUET);
     }
 
-    /** The file with the imported bars of a month. Daily bars of decades would make too many files of days. */
-    Path importedBars(String month) {
-        return imported().resolve(HistorySql.BARS).resolve(month + HistoryFiles.PARQUET);
-    }
-
-    /** An empty file that exists if an imported price has more than nine decimals. */
+    /** An empty file that exists if a bar or an imported price has more than nine decimals. */
     Path fineImports() {
         return imported().resolve(TICKS).resolve("fine");
     }
@@ -116,26 +122,34 @@ public record HistoryFolder(Path path) {
         return Files.exists(fineImports());
     }
 
-    /**
-     * Identifies the latest completed import.
-     *
-     * @param number differs between imports, and is 0 if there was none
-     * @param end when its data ends, in milliseconds since 1970
-     */
-    public record ImportRevision(long number, long end) {}
-
-    /** The latest completed import. Release 0.3.0 wrote no revision, so its imports have number 1. */
-    public ImportRevision importRevision() throws IOException {
-        Path file = imported().resolve(REVISION);
-        if (!Files.exists(file)) {
-            return new ImportRevision(importedBarFiles().isEmpty() ? 0 : 1, 0);
-        }
-        String[] parts = Files.readString(file).strip().split(" ", 2);
-        return new ImportRevision(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
+    /** The revision of each symbol's latest completed import, one per line. */
+    private Path imports() {
+        return imported().resolve("symbols");
     }
 
-    void write(ImportRevision revision) throws IOException {
-        PrivateFiles.replace(imported().resolve(REVISION), revision.number() + " " + revision.end());
+    /** By symbol, the revision of its latest import, if that is above {@code after}. */
+    public Map<String, Long> importRevisions(long after) throws IOException {
+        if (!Files.exists(imports())) {
+            return new HashMap<>();
+        }
+        try (Stream<String> lines = Files.lines(imports())) {
+            return lines.map(line -> line.split(" ", 2))
+                    .takeWhile(line -> Long.parseLong(line[0]) > after)
+                    .collect(Collectors.toMap(line -> line[1], line -> Long.valueOf(line[0])));
+        }
+    }
+
+    /** Completes an import, which makes a running service recompute these symbols. The latest imports come first. */
+    void noteImport(Collection<String> symbols, long millis) throws IOException {
+        Map<String, Long> revisions = new TreeMap<>(importRevisions(0));
+        long next = revisions.values().stream().map(revision -> revision + 1).reduce(millis, Math::max);
+        symbols.forEach(symbol -> revisions.put(symbol, next));
+        PrivateFiles.replace(
+                imports(),
+                revisions.entrySet().stream()
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .map(entry -> entry.getValue() + " " + entry.getKey() + "\n")
+                        .collect(Collectors.joining()));
     }
 
     /** The absolute paths of the imported tick files. */
@@ -148,16 +162,6 @@ public record HistoryFolder(Path path) {
                 .toList();
     }
 
-    /** The absolute paths of the imported bar files. */
-    public List<String> importedBarFiles() {
-        Path folder = imported().resolve(HistorySql.BARS);
-        return complete(
-                names(folder).stream()
-                        .filter(name -> name.endsWith(HistoryFiles.PARQUET))
-                        .toList(),
-                folder::resolve);
-    }
-
     /** Selects all ticks, recorded or imported. */
     public String allTicks() {
         HistoryFiles recorded = files(TICKS);
@@ -166,13 +170,81 @@ public record HistoryFolder(Path path) {
                 HistorySql.rows(HistoryTable.TICKS, recorded), imported, recorded.hasTypes() || hasFineImports());
     }
 
-    /** Selects all bars, recorded or imported. */
-    public String allBars() {
-        HistoryFiles bars = barFiles(HistorySql.BARS);
+    /**
+     * The query of one of the {@link BarSql#VIEWS}. Ticks that are not converted yet count from the latest stored day
+     * on.
+     */
+    public String barView(String name) {
         HistoryFiles ticks = files(TICKS);
+        int decimals = ticks.hasTypes() || hasFineImports() ? 20 : 9;
+        String journal = "FROM ("
+                + BarSql.readable(
+                        HistorySql.rows(HistoryTable.NEW_BARS, files(HistoryTable.NEW_BARS.wireName())), decimals)
+                + ") WHERE ";
+        String intraday = journal + BarSql.is(BarRecord.Kind.INTRADAY);
+        String latest = days(BarSql.INTRADAY).stream().max(String::compareTo).orElse(DAY_OF_TYPES);
+        Predicate<String> recent = day -> day.compareTo(latest) >= 0;
+        String newTicks = HistorySql.rows(
+                HistoryTable.TICKS,
+                new HistoryFiles(
+                        ticks.journals(),
+                        List.of(),
+                        ticks.hasTypes() ? List.of(types(TICKS).toAbsolutePath().toString()) : List.of()));
+        String earlierTicks = HistorySql.rows(
+                HistoryTable.TICKS,
+                new HistoryFiles(
+                        List.of(),
+                        List.of(),
+                        typed(
+                                TICKS,
+                                Stream.concat(ticks.merged().stream(), ticks.parts().stream())
+                                        .filter(file -> recent.test(HistorySql.day(file)))
+                                        .toList())));
+        String computed = """
+        WITH unconverted AS MATERIALIZED (%s)
+        SELECT time::DATE AS day, %s AS kind, -1 AS version, INTERVAL 1 MINUTE AS period, time, symbol, flags, open,
+          high, low, close, volume, buy_volume, sell_volume, turnover, trades FROM (%s) WHERE NOT %s
+        UNION ALL BY NAME %s
+        """.formatted(
+                        newTicks,
+                        BarRecord.Kind.INTRADAY.ordinal(),
+                        TickSql.bars("FROM unconverted UNION ALL " + earlierTicks, TickSql.minutes("FROM unconverted")),
+                        BarSql.has(BarRecord.PARTIAL | BarRecord.MIDS),
+                        intraday);
+        String view = Objects.requireNonNull(BarSql.VIEWS.get(name))
+                .formatted(
+                        BarSql.current(
+                                        BarSql.readable(
+                                                BarSql.live(paths(BarSql.INTRADAY, recent.negate()), "true"), decimals),
+                                        intraday)
+                                + " AND day < '" + latest + "' UNION ALL BY NAME "
+                                + BarSql.current(
+                                        BarSql.readable(BarSql.live(paths(BarSql.INTRADAY, recent), "true"), decimals),
+                                        computed)
+                                + " AND day >= '" + latest + "'",
+                        BarSql.current(
+                                BarSql.readable(
+                                        "SELECT * REPLACE (time::DATE AS day) FROM ("
+                                                + BarSql.live(paths(BarSql.DATED, year -> true), "true") + ")",
+                                        decimals),
+                                journal + "NOT " + BarSql.is(BarRecord.Kind.INTRADAY)));
+        return name.equals("splits") ? view + " UNION " + TickSql.splits(newTicks) : view;
+    }
 
-        return ImportSql.withBars(
-                HistorySql.barsView(bars, ticks), importedBarFiles(), ticks.hasTypes() || hasFineImports());
+    /** The absolute paths of the Parquet files of some days, in order. */
+    public List<String> paths(String table, Predicate<String> days) {
+        return days(table).stream()
+                .filter(days)
+                .flatMap(day -> paths(table, day, segments(table, day)).stream())
+                .toList();
+    }
+
+    List<String> paths(String table, String day, List<Segments> files) {
+        return complete(
+                files.stream()
+                        .map(file -> file.fileName() + HistoryFiles.PARQUET)
+                        .toList(),
+                day(table, day)::resolve);
     }
 
     /** The folder of a day. */
@@ -180,7 +252,7 @@ public record HistoryFolder(Path path) {
         return table(table).resolve(HistoryFiles.dayFolder(day));
     }
 
-    /** An empty file with the types of a table, see {@link NarrowDecimals}. */
+    /** An empty file with the types of a table. */
     Path types(String table) {
         return day(table, DAY_OF_TYPES).resolve(HistoryFiles.TYPES);
     }
@@ -215,15 +287,6 @@ public record HistoryFolder(Path path) {
                 complete(found.journals(), journal(table)::resolve),
                 typed(table, complete(found.merged(), table(table)::resolve)),
                 typed(table, complete(found.parts(), table(table)::resolve)));
-    }
-
-    /** The files of the bars. They have no text files, because they are computed from those of the ticks. */
-    public HistoryFiles barFiles(String bars) {
-        HistoryFiles found = HistoryFiles.of(journalNames(HistoryTable.TICKS.wireName()), parquetNames(bars));
-        return new HistoryFiles(
-                List.of(),
-                typed(bars, complete(found.merged(), table(bars)::resolve)),
-                typed(bars, complete(found.parts(), table(bars)::resolve)));
     }
 
     /** The days of a table, in order. */
@@ -276,7 +339,7 @@ public record HistoryFolder(Path path) {
      * The names in a folder, in order. Reads it until two results are equal, because a file that is replaced meanwhile
      * could be missing in one.
      */
-    private static List<String> names(Path folder) {
+    static List<String> names(Path folder) {
         List<String> names = list(folder);
         for (List<String> again = list(folder); !again.equals(names); again = list(folder)) {
             names = again;

@@ -3,42 +3,44 @@ package dev.bourse.history.storage;
 import dev.bourse.files.library.DuckDb;
 import dev.bourse.history.record.BatchRows;
 import dev.bourse.history.record.RowBuilder;
+import dev.bourse.history.table.BarSql;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.ImportSql;
+import dev.bourse.history.table.TickSql;
+import dev.bourse.market.bar.BarColumns;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
-import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 
 /**
- * Adds the ticks and bars of files to a history. It writes only below {@link HistoryFolder#imported}, and replaces each
- * file there in one step, so the history may run meanwhile. An import that was interrupted is completed by repeating
- * it. Methods block. Used by one thread.
+ * Adds the ticks and bars of files to a history. It replaces or adds each file in one step, so the history may run
+ * meanwhile. An import that was interrupted is completed by repeating it. Methods block. Used by one thread.
  */
 public final class HistoryImport implements AutoCloseable {
-    private static final int MEGABYTES = 1_024;
+    /** A gap between daily bars that is this large, up or down, looks like a split. A 3-for-2 split is 1.5. */
+    private static final double SPLIT_JUMP = 1.45;
+
     private static final long DAY_MICROS = 86_400_000_000L;
     private static final int BUFFER_CHARACTERS = 1 << 20;
-    private static final int USUAL_DECIMALS = 9;
 
     /** The recorder may convert or merge a file between its listing and the query. */
     private static final int ATTEMPTS = 5;
@@ -47,77 +49,102 @@ public final class HistoryImport implements AutoCloseable {
     private final RegularHours hours;
     private final Path work;
     private final FolderLock lock;
-    private final Connection connection;
+    private final BarStore store;
+    private final long version;
+    private final long adjustedUntil;
+    private final boolean wasFine;
     private final RowBuilder tickLines = new RowBuilder();
-    private final RowBuilder barLines = new RowBuilder();
+
     private final BatchRows tickRows = new BatchRows(tickLines);
     private final Map<Integer, Long> sequences = new HashMap<>();
-    private final Map<Integer, OpenBar> openBars = new HashMap<>();
-    private final SortedSet<String> months = new TreeSet<>();
+    private final Map<String, BarRecord> latestBars = new HashMap<>();
+    private final Map<String, Long> firstBars = new HashMap<>();
+    private final Set<String> symbols = new HashSet<>();
+    private final List<Jump> jumps = new ArrayList<>();
     private long day = -1;
-    private long latestMicros;
+    private long bars;
+    private long unfinished;
     private long ticks;
     private long replaced;
     private long leftOut;
-    private boolean fine;
-    private boolean madeFine;
 
     /**
      * The number of rows that an import has written, replaced and left out.
      *
      * @param bars the bars in the files, and those computed from their trades
-     * @param replaced rows of earlier imports that were replaced
-     * @param leftOut rows that were skipped because the history has recorded their time, or has trades for a bar's time
+     * @param replaced earlier bars and imported ticks that were replaced
+     * @param leftOut ticks that were skipped because the history has recorded their minute
+     * @param unfinished bars and actions that were skipped because they end in the future
+     * @param jumps split-sized gaps without a split, and splits without such a gap
      * @param madeFine whether it added the first imported price with more than nine decimals
      */
-    public record Result(long ticks, long bars, long replaced, long leftOut, boolean madeFine) {}
+    public record Result(
+            long ticks, long bars, long replaced, long leftOut, long unfinished, boolean madeFine, List<Jump> jumps) {}
 
-    /** A bar between its opening and its close. */
-    private record OpenBar(long start, BigDecimal open, BigDecimal high, BigDecimal low) {
-        OpenBar with(BigDecimal price) {
-            return new OpenBar(start, open, high.max(price), low.min(price));
-        }
-    }
+    /**
+     * The gap between two consecutive bars.
+     *
+     * @param from the last epoch millisecond of the first bar
+     * @param until that of the second one
+     * @param ratio the second open divided by the first close
+     */
+    public record Jump(String symbol, long from, long until, double ratio) {}
 
-    /** @throws FolderLock.InUse if another import is under way */
-    public HistoryImport(HistoryFolder history, TradingCalendar calendar) throws IOException, SQLException {
+    /**
+     * @param adjustedUntil see {@link BarRecord#adjustedUntil}
+     * @throws FolderLock.InUse if another import is under way
+     */
+    public HistoryImport(HistoryFolder history, TradingCalendar calendar, long adjustedUntil) throws IOException {
         this.history = history;
         this.hours = new RegularHours(calendar);
+        this.adjustedUntil = adjustedUntil;
         history.requireColumns(HistoryTable.TICKS);
         this.lock = FolderLock.acquire(PrivateFiles.folder(history.imported()));
-        this.fine = history.hasFineImports();
-        // Pins the revision, so that a running service does not seed from a partial first import.
-        history.write(history.importRevision());
+        this.wasFine = history.hasFineImports();
         // Backups leave out names with this ending.
         this.work = history.imported().resolve("work.part");
         ParquetFiles.delete(work);
-        PrivateFiles.folder(work);
-        this.connection = DuckDb.open(MEGABYTES, Runtime.getRuntime().availableProcessors());
-        execute("SET temp_directory = " + DuckDb.literal(work.resolve("spill").toString()));
-        execute("CREATE TABLE days (day DATE)");
-        Files.createFile(barText());
-        execute("CREATE TABLE new_bars AS " + ImportSql.barsOfText(DuckDb.file(barText())));
+        this.store = new BarStore(
+                history,
+                calendar,
+                PrivateFiles.folder(work),
+                Math.min(4, Runtime.getRuntime().availableProcessors()));
+        this.version = store.nextVersion();
     }
 
     /**
-     * Takes the next tick, in the order of time. The prices of a bar become one row of the bars, and no trades.
+     * Takes the next tick, in the order of time.
      *
      * @param micros microseconds since 1970
      */
     public void add(Instrument instrument, long micros, long price, long size, int flags) {
-        latestMicros = Math.max(latestMicros, micros);
+        boolean split = TickFlags.kind(flags) == TickFlags.SPLIT;
+        if (split) {
+            add(instrument.symbol(), BarRecord.split(micros / 1_000, price, size));
+        } else if (adjustedUntil > 0) {
+            throw new IllegalArgumentException(
+                    "--adjusted applies only to bars, but " + instrument.symbol() + " has trades or quotes");
+        }
+        // A split is also a tick if it divides the trades of a minute.
+        if (split && !sequences.containsKey(instrument.id())) {
+            return;
+        }
+        symbols.add(instrument.symbol());
         try {
-            if (TickFlags.opensBar(flags) || (TickFlags.isOfBar(flags) && !TickFlags.isQuote(flags))) {
-                addToBar(instrument, micros, price, size, flags);
-                return;
-            }
+
             if (micros / DAY_MICROS != day) {
                 finishDay();
                 day = micros / DAY_MICROS;
             }
             // The sequence is derived from the time, so that the ticks of different imports are in order too.
             long sequence = sequences.merge(instrument.id(), micros, (last, now) -> Math.max(last + 1, now));
-            tickRows.addTick(instrument, micros, sequence, price, size, flags & ~TickFlags.BAR_PART);
+            tickRows.addTick(
+                    instrument,
+                    micros,
+                    sequence,
+                    price,
+                    size,
+                    (flags & ~TickFlags.BAR_PART) | (split ? TickFlags.RECORD : 0));
             flush(tickLines, tickText(), BUFFER_CHARACTERS);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -126,48 +153,99 @@ public final class HistoryImport implements AutoCloseable {
         }
     }
 
-    private void addToBar(Instrument instrument, long micros, long units, long size, int flags) throws IOException {
-        BigDecimal price = BigDecimal.valueOf(units, instrument.priceDecimals() + TickFlags.extraPriceDecimals(flags));
-        if (price.scale() > USUAL_DECIMALS && price.stripTrailingZeros().scale() > USUAL_DECIMALS) {
-            markFine();
+    /** Takes a bar or a corporate action. A symbol's bars come in the order of time, and do not overlap. */
+    public void add(String symbol, BarRecord record) {
+        long complete =
+                record.kind() == BarRecord.Kind.DAILY ? hours.at(record.time()).close() : record.time();
+        if (complete > version / 1_000_000) {
+            unfinished++;
+            return;
         }
-        OpenBar alone = new OpenBar(micros, price, price, price);
-        OpenBar bar = TickFlags.opensBar(flags)
-                ? alone
-                : openBars.getOrDefault(instrument.id(), alone).with(price);
-        openBars.put(instrument.id(), bar);
-        if (TickFlags.closesBar(flags)) {
-            openBars.remove(instrument.id());
-            // A daily bar without an open has only its last moment, and would look like a minute bar.
-            boolean closeOnly = (flags & TickFlags.DAILY_BAR) != 0 && bar.start == micros;
-            barLines.row(closeOnly ? opening(micros) : bar.start)
-                    .put(micros + 1)
-                    .put(instrument.symbol());
-            List.of(bar.open, bar.high, bar.low, price).forEach(value -> barLines.put(value.toPlainString()));
-            barLines.put(size, instrument.sizeDecimals() + TickFlags.extraSizeDecimals(flags))
-                    .end();
-            flush(barLines, barText(), BUFFER_CHARACTERS);
+        try {
+            store.add(symbol, version, record.with(BarRecord.IMPORTED, 0, adjustedUntil));
+        } catch (SQLException failure) {
+            throw new UncheckedIOException(new IOException(failure.getMessage(), failure));
+        }
+        symbols.add(symbol);
+        if (record.kind().isBar()) {
+            bars++;
+            BarRecord before = latestBars.put(symbol, record);
+            if (before == null) {
+                firstBars.put(symbol, record.time());
+            } else if (before.end() <= record.start()) {
+                double ratio =
+                        record.open() * Math.pow(10, before.priceDecimals() - record.priceDecimals()) / before.close();
+                if (isSplitSized(ratio)) {
+                    jumps.add(new Jump(symbol, before.time(), record.time(), ratio));
+                }
+            }
         }
     }
 
-    private long opening(long micros) {
-        RegularHours.Day date = hours.at(micros / 1_000);
-        return (date.open() < date.close() ? date.open() : date.start()) * 1_000;
+    private static boolean isSplitSized(double ratio) {
+        return ratio > 0 && Math.max(ratio, 1 / ratio) >= SPLIT_JUMP;
     }
 
-    /** Writes what is left, and the bars. */
+    /** Deletes a symbol's records of one kind whose keys start in {@code [from, until)}, in epoch milliseconds. */
+    public void delete(String symbol, BarRecord.Kind kind, long from, long until) throws IOException, SQLException {
+        String table = kind == BarRecord.Kind.INTRADAY ? BarSql.INTRADAY : BarSql.DATED;
+        String unconverted = HistorySql.rows(HistoryTable.NEW_BARS, history.files(HistoryTable.NEW_BARS.wireName()));
+        String zeros = String.join(", ", Collections.nCopies(BarColumns.WIDTH - 4, "0"));
+        store.locked(() -> store.execute("""
+        INSERT INTO staged SELECT time, symbol, until, %s, kind, %s, min(start), max(length), %s FROM (%s UNION ALL BY NAME %s)
+        WHERE symbol = %s AND %s AND NOT %s AND epoch_ms(time) >= %s AND epoch_ms(time) < %s GROUP BY time, symbol, until, kind
+        """.formatted(
+                        version,
+                        BarRecord.DELETED | BarRecord.IMPORTED,
+                        zeros,
+                        BarSql.live(history.paths(table, any -> true), "true"),
+                        unconverted,
+                        HistorySql.quoted(symbol),
+                        BarSql.is(kind),
+                        BarSql.has(BarRecord.DELETED),
+                        from,
+                        until)));
+        bars = store.count("FROM staged");
+        if (bars > 0) {
+            symbols.add(symbol);
+        }
+    }
+
+    /** Writes what is left, and makes a running service recompute the symbols. */
     public Result finish() throws IOException, SQLException {
         finishDay();
-        flush(barLines, barText(), 0);
-        execute("INSERT INTO new_bars " + ImportSql.barsOfText(DuckDb.file(barText())));
-        months.addAll(texts("SELECT DISTINCT strftime(day, '%Y-%m') FROM new_bars"));
-        long bars = 0;
-        for (String month : months) {
-            bars += finishMonth(month);
+        replaced += store.commit();
+        store.locked(() -> {
+            history.noteImport(symbols, version / 1_000_000);
+            compareWithSplits();
+        });
+        return new Result(
+                ticks, bars, replaced, leftOut, unfinished, !wasFine && history.hasFineImports(), List.copyOf(jumps));
+    }
+
+    /**
+     * A stored split explains a jump. Without one, it will make a jump, because the bars are already adjusted for it.
+     */
+    private void compareWithSplits() throws SQLException {
+        String splits = BarSql.live(history.paths(BarSql.DATED, year -> true), BarSql.is(BarRecord.Kind.SPLIT));
+        for (String row : store.texts("SELECT concat_ws(' ', start, close / volume, symbol) FROM (" + splits
+                + ") WHERE volume > 0 AND start > " + adjustedUntil)) {
+            String[] split = row.split(" ", 3);
+            long stored = Long.parseLong(split[0]);
+            long time = stored % BarStore.DAY == 0 ? hours.named(stored).start() : stored;
+            double ratio = Double.parseDouble(split[1]);
+            BarRecord last = latestBars.get(split[2]);
+            if (!jumps.removeIf(jump -> jump.symbol.equals(split[2])
+                            && jump.from < time
+                            && time <= jump.until
+                            && !isSplitSized(jump.ratio * ratio))
+                    && last != null
+                    && time <= last.time()
+                    && time > firstBars.getOrDefault(split[2], time)
+                    && Math.max(ratio, 1 / ratio) >= 2) {
+                jumps.add(new Jump(split[2], time, time, ratio));
+            }
         }
-        long revision = Math.max(history.importRevision().number() + 1, Clock.SYSTEM.millis());
-        history.write(new HistoryFolder.ImportRevision(revision, latestMicros / 1_000 + 1));
-        return new Result(ticks, bars, replaced, leftOut, madeFine);
     }
 
     private void finishDay() throws IOException, SQLException {
@@ -182,50 +260,33 @@ public final class HistoryImport implements AutoCloseable {
                 HistorySql.journals(HistoryTable.TICKS, List.of(tickText().toString()), true));
         Files.delete(tickText());
         create(
-                "fresh",
+                "new_ticks",
                 ImportSql.withSpans("(SELECT g.* EXCLUDE (day) FROM given g ANTI JOIN recorded r"
                         + " ON g.symbol = r.symbol AND date_trunc('minute', g.time) = r.time)"));
-        long fresh = count("FROM fresh");
+        long fresh = store.count("FROM new_ticks");
         ticks += fresh;
-        leftOut += count("FROM given") - fresh;
+        leftOut += store.count("FROM given") - fresh;
         if (fresh == 0) {
             return;
         }
-        if (count("FROM fresh WHERE fine") > 0) {
-            markFine();
+        if (store.count("FROM new_ticks WHERE fine") > 0) {
+            PrivateFiles.replace(history.fineImports(), "");
         }
         Path file = history.importedTicks(date);
+        create("changed", "SELECT symbol, time, kind FROM new_ticks");
         if (Files.exists(file)) {
             String earlier = ImportSql.stored(List.of(file.toString()));
-            execute("INSERT INTO fresh BY NAME " + ImportSql.ticksBeside(earlier, "fresh"));
-            replaced += count(earlier) + fresh - count("FROM fresh");
+            store.execute("INSERT INTO new_ticks BY NAME " + ImportSql.ticksBeside(earlier, "new_ticks"));
+            store.execute("INSERT INTO changed SELECT symbol, time, kind" + earlier
+                    + " EXCEPT SELECT symbol, time, kind FROM new_ticks");
+            replaced += store.count(earlier) + fresh - store.count("FROM new_ticks");
         }
-        publish("FROM fresh ORDER BY time, symbol, sequence", file);
-        execute("INSERT INTO new_bars " + ImportSql.barsOfTicks("SELECT DATE '" + date + "' AS day, * FROM fresh"));
-        execute("INSERT INTO days VALUES (DATE '" + date + "')");
-        months.add(date.substring(0, date.lastIndexOf('-')));
-    }
-
-    /**
-     * Trades take precedence over a bar of the same time, and a newer bar replaces an older one. Returns the number of
-     * new rows.
-     */
-    private long finishMonth(String month) throws IOException, SQLException {
-        String ofMonth = "day BETWEEN DATE '" + month + "-01' AND last_day(DATE '" + month + "-01')";
-        Path file = history.importedBars(month);
-        String earlier = Files.exists(file) ? ImportSql.stored(List.of(file.toString())) : "FROM new_bars LIMIT 0";
-        String given = "FROM new_bars WHERE NOT computed AND " + ofMonth;
-        String computed = "FROM new_bars WHERE computed AND " + ofMonth;
-        loadRecordedMinutes(ofMonth);
-        create("month", computed + " UNION ALL FROM (" + earlier + ") WHERE computed AND day NOT IN (FROM days)");
-        create("fresh", ImportSql.barsBeside(ImportSql.barsBeside(given, "FROM recorded"), "FROM month"));
-        long fresh = count("FROM fresh");
-        leftOut += count(given) - fresh;
-        String older = "FROM (" + earlier + ") WHERE NOT computed";
-        create("kept", ImportSql.barsBeside(ImportSql.barsBeside(older, "FROM fresh"), "FROM month"));
-        replaced += count(older) - count("FROM kept");
-        publish("FROM (FROM month UNION ALL FROM fresh UNION ALL FROM kept) ORDER BY symbol, time", file);
-        return fresh + count(computed);
+        publish("FROM new_ticks ORDER BY time, symbol, sequence", file);
+        bars += store.addTicks(
+                "SELECT DATE '" + date + "' AS day, * FROM new_ticks",
+                TickSql.minutes("FROM changed"),
+                version + BarStore.FROM_TICKS,
+                BarRecord.IMPORTED);
     }
 
     /** Fills the table {@code recorded} with the minutes in which the history itself has ticks of a symbol. */
@@ -246,17 +307,10 @@ public final class HistoryImport implements AutoCloseable {
         }
     }
 
-    private void markFine() throws IOException {
-        if (!fine) {
-            PrivateFiles.replace(history.fineImports(), "");
-            fine = true;
-            madeFine = true;
-        }
-    }
-
     private void publish(String rows, Path target) throws IOException, SQLException {
         Path file = work.resolve("rows");
-        execute("COPY (" + rows + ") TO " + DuckDb.literal(file.toString()) + " (FORMAT parquet, COMPRESSION zstd)");
+        store.execute(
+                "COPY (" + rows + ") TO " + DuckDb.literal(file.toString()) + " (FORMAT parquet, COMPRESSION zstd)");
         ParquetFiles.move(file, target);
     }
 
@@ -271,34 +325,14 @@ public final class HistoryImport implements AutoCloseable {
         return work.resolve("ticks.tsv");
     }
 
-    private Path barText() {
-        return work.resolve("bars.tsv");
-    }
-
     private void create(String table, String rows) throws SQLException {
-        execute("CREATE OR REPLACE TABLE " + table + " AS " + rows);
-    }
-
-    private long count(String rows) throws SQLException {
-        return Long.parseLong(texts("SELECT count(*) FROM (" + rows + ")").getFirst());
-    }
-
-    private List<String> texts(String query) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            return QueryValues.texts(statement, query);
-        }
-    }
-
-    private void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        store.execute("CREATE OR REPLACE TABLE " + table + " AS " + rows);
     }
 
     @Override
     public void close() throws IOException, SQLException {
         try (lock) {
-            connection.close();
+            store.close();
             ParquetFiles.delete(work);
         }
     }

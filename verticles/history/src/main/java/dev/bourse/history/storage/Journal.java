@@ -62,6 +62,11 @@ public final class Journal implements Closeable {
         return position;
     }
 
+    /** The number of the newest file. */
+    public long segment() {
+        return segment;
+    }
+
     /** Bytes in the newest file. */
     public long bytes() {
         return bytes;

@@ -1,11 +1,11 @@
 package dev.bourse.history.storage;
 
 import dev.bourse.files.library.DuckDb;
+import dev.bourse.history.table.BarSql;
 import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.Segments;
-import dev.bourse.history.table.TickSql;
 import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
@@ -30,14 +30,9 @@ import java.util.stream.Stream;
 public final class ParquetFiles {
     private static final int MEGABYTES = 256;
     /** Number of files of a similar size that are merged. */
-    private static final int MERGED = 10;
+    static final int MERGED = 10;
 
     private static final String FORMAT = "(FORMAT parquet, COMPRESSION zstd";
-    /** Bars are sorted by symbol. A query for one of them reads one small group of rows. */
-    private static final String BARS_FORMAT = FORMAT + ", ROW_GROUP_SIZE 65536";
-
-    private static final String JOIN_CANCELLED =
-            " JOIN cancelled c ON r.symbol = c.symbol AND date_trunc('minute', r.time) = c.minute";
 
     private final HistoryFolder history;
     private final AtomicLong bytes = new AtomicLong();
@@ -59,10 +54,12 @@ public final class ParquetFiles {
     public synchronized int convert(LocalDate today) throws IOException, SQLException {
         int converted = 0;
         for (HistoryTable table : HistoryTable.values()) {
-            converted += convert(table);
+            // The bar store converts the others, at a known position of the log.
+            if (table != HistoryTable.TICKS && table != HistoryTable.NEW_BARS) {
+                converted += convert(table);
+            }
             merge(table.wireName(), today);
         }
-        merge(HistorySql.BARS, today);
         return converted;
     }
 
@@ -72,6 +69,7 @@ public final class ParquetFiles {
         List<String> complete = names.subList(0, Math.max(0, names.size() - 1));
         for (String name : complete) {
             convert(table, name);
+            Files.delete(history.journal(table.wireName()).resolve(name));
         }
         return complete.size();
     }
@@ -101,9 +99,9 @@ public final class ParquetFiles {
         if (exists(statement, abandoned)) {
             String dayFolder = HistoryFiles.dayFolder(day);
             move(
-                    stage(statement, table, abandoned),
+                    stage(statement, abandoned),
                     folder.resolve(table).resolve(dayFolder).resolve(file.fileName() + HistoryFiles.PARQUET));
-            publish(statement, stage(statement, table, rows + " WHERE number <= " + fork), table, dayFolder, file);
+            publish(stage(statement, rows + " WHERE number <= " + fork), table, dayFolder, file);
         }
     }
 
@@ -113,6 +111,7 @@ public final class ParquetFiles {
      */
     public LocalDate latestDay(LocalDate today) {
         return HistoryFolder.tables().stream()
+                .filter(table -> !table.equals(BarSql.DATED))
                 .flatMap(table -> history.days(table).stream())
                 .map(LocalDate::parse)
                 .max(Comparator.naturalOrder())
@@ -123,7 +122,8 @@ public final class ParquetFiles {
     /** Deletes the days before {@code oldest}. Returns their number. */
     public synchronized int deleteBefore(LocalDate oldest) throws IOException {
         int deleted = 0;
-        for (String table : HistoryFolder.tables()) {
+        for (String table :
+                Stream.of(HistoryTable.values()).map(HistoryTable::wireName).toList()) {
             for (String day : history.days(table)) {
                 if (LocalDate.parse(day).isBefore(oldest)) {
                     delete(history.day(table, day));
@@ -134,33 +134,26 @@ public final class ParquetFiles {
         return deleted;
     }
 
-    private static String format(String table) {
-        return table.equals(HistorySql.BARS) ? BARS_FORMAT : FORMAT;
-    }
-
-    private void convert(HistoryTable table, String name) throws IOException, SQLException {
-        Path text = history.journal(table.wireName()).resolve(name);
+    /** Returns the Parquet files of a text file, which count once the caller has deleted it. */
+    synchronized List<String> convert(HistoryTable table, String name) throws IOException, SQLException {
+        List<String> text =
+                List.of(history.journal(table.wireName()).resolve(name).toString());
         Segments segment = Segments.of(name).orElseThrow();
         try (Connection connection = DuckDb.open(MEGABYTES, 1);
                 Statement statement = connection.createStatement()) {
             spillIntoHistory(statement);
             boolean fine = Files.exists(history.types(table.wireName()));
-            List<String> written = write(
-                    statement, HistorySql.journals(table, List.of(text.toString()), fine), table.wireName(), segment);
-            if (table == HistoryTable.TICKS && !written.isEmpty()) {
-                // Reading the Parquet files just written is faster than reading the text again.
-                String ticks = HistorySql.parquet("*", written);
-                if (!fine && exists(statement, ticks + " WHERE fine")) {
-                    String rows = HistorySql.journals(table, List.of(text.toString()), true);
-                    writeTypes(statement, HistorySql.BARS, HistorySql.barsOf(rows));
-                    writeTypes(statement, table.wireName(), rows);
-                    write(statement, rows, table.wireName(), segment);
-                }
-                String bars = HistorySql.barsOf(reopenCancelledMinutes(statement, ticks, segment));
-                write(statement, bars + " ORDER BY symbol, time", HistorySql.BARS, segment);
+            List<String> written = write(statement, HistorySql.journals(table, text, fine), table.wireName(), segment);
+            if (table == HistoryTable.TICKS
+                    && !written.isEmpty()
+                    && !fine
+                    && exists(statement, HistorySql.parquet("*", written) + " WHERE fine")) {
+                String rows = HistorySql.journals(table, text, true);
+                writeTypes(statement, table.wireName(), rows);
+                write(statement, rows, table.wireName(), segment);
             }
+            return written;
         }
-        Files.delete(text);
     }
 
     private static boolean exists(Statement statement, String rows) throws SQLException {
@@ -169,88 +162,47 @@ public final class ParquetFiles {
 
     /** From now on, all files of the table are read with the types of these rows. */
     private void writeTypes(Statement statement, String table, String rows) throws IOException, SQLException {
-        move(stage(statement, table, "FROM (" + rows + ") LIMIT 0"), history.types(table));
-    }
-
-    /**
-     * Deletes the earlier bars of each minute in which a segment cancels a trade. Returns the trades for the segment's
-     * bars, which include all that remain of these minutes. Can be repeated after a crash.
-     */
-    private String reopenCancelledMinutes(Statement statement, String ticks, Segments segment)
-            throws IOException, SQLException {
-        statement.execute(
-                "CREATE TABLE cancelled AS SELECT DISTINCT day, symbol, date_trunc('minute', time) AS minute FROM ("
-                        + ticks + ") WHERE kind = 'cancel'");
-        List<String> days = days(statement, "FROM cancelled");
-        StringBuilder all = new StringBuilder(ticks);
-        for (String day : days) {
-            for (Segments file : before(segment, HistorySql.BARS, day)) {
-                String bars = rows(HistorySql.BARS, day, List.of(file));
-                if (exists(statement, bars + " r SEMI" + JOIN_CANCELLED)) {
-                    Path rest = stage(
-                            statement, HistorySql.BARS, bars + " r ANTI" + JOIN_CANCELLED + " ORDER BY symbol, time");
-                    publish(statement, rest, HistorySql.BARS, HistoryFiles.dayFolder(day), file);
-                }
-            }
-            List<Segments> earlier = before(segment, HistoryTable.TICKS.wireName(), day);
-            if (!earlier.isEmpty()) {
-                all.append(" UNION ALL BY NAME ")
-                        .append(rows(HistoryTable.TICKS.wireName(), day, earlier))
-                        .append(" r SEMI" + JOIN_CANCELLED);
-            }
-        }
-        return days.isEmpty() ? ticks : TickSql.standing(all.toString());
-    }
-
-    private List<Segments> before(Segments segment, String table, String day) {
-        return history.segments(table, day).stream()
-                .filter(file -> file.last() < segment.first())
-                .toList();
+        move(stage(statement, "FROM (" + rows + ") LIMIT 0"), history.types(table));
     }
 
     /** Selects the rows of some files of a day. */
     private String rows(String table, String day, List<Segments> files) {
-        List<String> paths = files.stream()
-                .map(file -> history.day(table, day)
-                        .resolve(file.fileName() + HistoryFiles.PARQUET)
-                        .toString())
-                .toList();
+        List<String> paths = history.paths(table, day, files);
         return HistorySql.parquet("*", history.typed(table, paths));
     }
 
     /** Writes rows of one day to a file in the staging folder. */
-    private Path stage(Statement statement, String table, String rows) throws IOException, SQLException {
+    private Path stage(Statement statement, String rows) throws IOException, SQLException {
         delete(history.staging());
         PrivateFiles.folder(history.staging());
         Path file = history.staging().resolve("rows");
         statement.execute("COPY (SELECT * EXCLUDE (day) FROM (" + rows + ")) TO " + HistorySql.quoted(file.toString())
-                + " " + format(table) + ")");
+                + " " + FORMAT + ")");
         return file;
     }
 
     /** Writes a file for each day of the rows, and returns their paths. */
     private List<String> write(Statement statement, String rows, String table, Segments segments)
             throws IOException, SQLException {
-        Path all = stage(statement, table, rows);
+        Path all = stage(statement, rows);
         String staged =
                 "SELECT time::DATE AS day, * FROM read_parquet(" + DuckDb.file(all) + ", hive_partitioning=false)";
         List<String> days = days(statement, staged);
         List<String> written = new ArrayList<>();
         // Nearly all journals cover one day, and partitioning by day takes 50 % longer.
         if (days.size() == 1) {
-            written.add(publish(statement, all, table, HistoryFiles.dayFolder(days.getFirst()), segments)
+            written.add(publish(all, table, HistoryFiles.dayFolder(days.getFirst()), segments)
                     .toString());
         } else if (!days.isEmpty()) {
             Path divided = history.staging().resolve("days");
             // Otherwise, days are written in parts if there are more than 100.
             statement.execute("SET partitioned_write_max_open_files = 100000");
-            statement.execute("COPY (" + staged + ") TO " + HistorySql.quoted(divided.toString()) + " " + format(table)
+            statement.execute("COPY (" + staged + ") TO " + HistorySql.quoted(divided.toString()) + " " + FORMAT
                     + ", PARTITION_BY (day))");
             for (Path day : children(divided)) {
                 for (Path file : children(day)) {
-                    written.add(
-                            publish(statement, file, table, day.getFileName().toString(), segments)
-                                    .toString());
+                    written.add(publish(file, table, day.getFileName().toString(), segments)
+                            .toString());
                 }
             }
         }
@@ -262,11 +214,8 @@ public final class ParquetFiles {
         return QueryValues.texts(statement, "SELECT day::VARCHAR FROM (" + rows + ") GROUP BY day");
     }
 
-    private Path publish(Statement statement, Path written, String table, String dayFolder, Segments segments)
-            throws IOException, SQLException {
-        Path file = table.equals(HistorySql.BARS)
-                ? NarrowDecimals.of(statement, written, history.types(table), format(table) + ")")
-                : written;
+    private Path publish(Path file, String table, String dayFolder, Segments segments) throws IOException {
+
         bytes.addAndGet(Files.size(file));
         return move(file, history.table(table).resolve(dayFolder).resolve(segments.fileName() + HistoryFiles.PARQUET));
     }
@@ -286,6 +235,14 @@ public final class ParquetFiles {
     private void merge(String table, LocalDate today) throws IOException, SQLException {
         for (String day : history.days(table)) {
             boolean ended = LocalDate.parse(day).isBefore(today);
+            // A file whose text file still exists will be written again.
+            long last = history.segments(table, day).stream()
+                    .mapToLong(Segments::last)
+                    .max()
+                    .orElse(0);
+            if (Files.exists(history.journal(table).resolve(Segments.number(last) + HistoryFiles.TEXT))) {
+                continue;
+            }
             List<Segments> run = Segments.toMerge(history.segments(table, day), ended, MERGED);
             while (!run.isEmpty()) {
                 merge(table, day, run);
@@ -300,11 +257,9 @@ public final class ParquetFiles {
         try (Connection connection = DuckDb.open(MEGABYTES, 1);
                 Statement statement = connection.createStatement()) {
             spillIntoHistory(statement);
-            String sorted =
-                    table.equals(HistorySql.BARS) ? HistorySql.joinedBars(rows) + " ORDER BY symbol, time" : rows;
+
             publish(
-                    statement,
-                    stage(statement, table, sorted),
+                    stage(statement, rows),
                     table,
                     HistoryFiles.dayFolder(day),
                     new Segments(run.getFirst().first(), run.getLast().last()));
@@ -312,7 +267,7 @@ public final class ParquetFiles {
     }
 
     /** Deletes the files whose rows are in a merged file. */
-    private void deleteMerged(String table, String day) throws IOException {
+    void deleteMerged(String table, String day) throws IOException {
         List<Segments> largest = history.segments(table, day);
         for (Path file : children(history.day(table, day))) {
             boolean needed = Segments.of(file.getFileName().toString())

@@ -1,6 +1,5 @@
 package dev.bourse.history.table;
 
-import dev.bourse.market.message.TickFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,21 +10,6 @@ public final class HistorySql {
     public static final char COMMENT = '\u0001';
     /** The last column of each complete row in a text file. A process may have died while it wrote the last row. */
     public static final String COMPLETE = ".";
-
-    /** Name of the table of one-minute bars, which is computed from the ticks. */
-    public static final String BARS = "bars";
-
-    /**
-     * A number that sorts the ticks of an instrument by time, then by arrival. Parquet has no 128-bit integers, so it
-     * is stored as a decimal.
-     */
-    private static final String ORDER = "(epoch_us(time)::HUGEINT * 1000000000000 + sequence)";
-
-    /** The value of a tick. From 10^15 on it is null, so that no sum can stop the conversion by an overflow. */
-    private static final String VALUE = "coalesce(try((price * counted)::DECIMAL(33,18)),"
-            + " try((price::DECIMAL(28,9) * counted)::DECIMAL(33,18)))";
-
-    private static final String BAR_KEY = "day, date_trunc('minute', time) AS time, symbol";
 
     private HistorySql() {}
 
@@ -47,42 +31,6 @@ public final class HistorySql {
                 + ", hive_partitioning=true, hive_types={'day': DATE})";
     }
 
-    /**
-     * Computes one-minute bars of the trades among the ticks that a query selects. A trade that sets only high and low
-     * ranks behind all others for open and close.
-     */
-    public static String barsOf(String ticks) {
-        String trades = """
-            SELECT *, if(%2$s, price, NULL) AS extreme, if(%4$s, quantity, 0) AS counted,
-              CASE WHEN %3$s THEN %1$s WHEN %2$s THEN %1$s + 1e32::HUGEINT END AS opening,
-              CASE WHEN %3$s THEN %1$s WHEN %2$s THEN -%1$s END AS closing
-            FROM (%5$s) WHERE kind IS NULL AND (%2$s OR %3$s OR %4$s)
-            """.formatted(
-                        ORDER,
-                        TickSql.without(TickFlags.NO_HIGH_LOW),
-                        TickSql.without(TickFlags.NO_LAST),
-                        TickSql.without(TickFlags.NO_VOLUME),
-                        ticks);
-        return """
-            SELECT %s, arg_min(price, opening) AS open, max(extreme) AS high, min(extreme) AS low,
-              arg_max(price, closing) AS close, sum(counted) AS volume, count_if(%s)::BIGINT AS trades,
-              sum(if(aggressor = 'buy', counted, 0)) AS buy_volume,
-              sum(if(aggressor = 'sell', counted, 0)) AS sell_volume, coalesce(sum(%s), 0) AS turnover,
-              min(opening)::DECIMAL(38,0) AS opened, max(closing)::DECIMAL(38,0) AS closed
-            FROM (%s) GROUP BY ALL
-            """.formatted(BAR_KEY, TickSql.without(TickFlags.NO_VOLUME | TickFlags.NO_COUNT), VALUE, trades);
-    }
-
-    /** Joins the bars of different ticks in the same minute. */
-    public static String joinedBars(String bars) {
-        return "SELECT day, time, symbol, arg_min(open, opened) AS open, max(high) AS high, min(low) AS low,"
-                + " arg_max(close, closed) AS close, sum(volume)::DECIMAL(38,9) AS volume,"
-                + " sum(trades)::BIGINT AS trades, sum(buy_volume)::DECIMAL(38,9) AS buy_volume,"
-                + " sum(sell_volume)::DECIMAL(38,9) AS sell_volume, sum(turnover)::DECIMAL(38,18) AS turnover,"
-                + " min(opened) AS opened, max(closed) AS closed"
-                + " FROM (" + bars + ") GROUP BY day, time, symbol";
-    }
-
     /** Selects all rows of a recorded table. */
     public static String rows(HistoryTable table, HistoryFiles files) {
         List<String> parts = new ArrayList<>();
@@ -99,44 +47,6 @@ public final class HistorySql {
             parts.add(empty(table, false));
         }
         return String.join(" UNION ALL ", parts);
-    }
-
-    /**
-     * The view of one-minute bars. Bars are read as they are, unless several files have ticks of their minute. Text
-     * files count only after the last finished day, so a query of such a day does not read them.
-     *
-     * @param bars the Parquet files of the bars
-     * @param ticks the files of the ticks, whose text files have no bars yet
-     */
-    public static String barsView(HistoryFiles bars, HistoryFiles ticks) {
-        String columns = "day, time, symbol, open, high, low, close, volume, trades, buy_volume, sell_volume, turnover";
-        String recent = ticks.journals().isEmpty()
-                ? empty(HistoryTable.TICKS, ticks.hasTypes())
-                : journals(HistoryTable.TICKS, ticks.journals(), ticks.hasTypes());
-        String finished = "";
-        String days = "";
-        if (!bars.merged().isEmpty()) {
-            String last = day(bars.merged().getLast());
-            finished = parquet(columns, bars.merged()) + " UNION ALL ";
-            recent = "SELECT * FROM (" + recent + ") WHERE day > DATE " + quoted(last);
-            // This condition removes no row, but lets DuckDB see that it can skip all the rest.
-            boolean inOrder = bars.parts().stream()
-                    .allMatch(part ->
-                            day(part).compareTo(last) > 0 || bars.merged().contains(part));
-            days = inOrder ? " WHERE day > DATE " + quoted(last) : "";
-        }
-        List<String> selects = new ArrayList<>();
-        String divided = barsOf(recent);
-        String with = "";
-        if (!bars.parts().isEmpty()) {
-            with = "WITH divided AS (" + parquet("time", bars.parts())
-                    + " GROUP BY time HAVING min(file_index) < max(file_index)"
-                    + " UNION SELECT date_trunc('minute', time) FROM (" + recent + ")) ";
-            selects.add(parquet(columns, bars.parts()) + " ANTI JOIN divided USING (time)");
-            divided += " UNION ALL BY NAME " + parquet("*", bars.parts()) + " SEMI JOIN divided USING (time)";
-        }
-        selects.add("SELECT " + columns + " FROM (" + joinedBars(divided) + ")");
-        return finished + "SELECT * FROM (" + with + String.join(" UNION ALL ", selects) + ")" + days;
     }
 
     /** The trades that were not cancelled, with their latest terms. Both arguments select all rows of their table. */

@@ -2,6 +2,7 @@ package dev.bourse.history.table;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A table of the history that is recorded. Each has a time in microseconds as its first column. Prices and quantities
@@ -56,7 +57,13 @@ public enum HistoryTable {
             new Column("bid", Column.DECIMAL),
             new Column("bid_quantity", Column.DECIMAL),
             new Column("ask", Column.DECIMAL),
-            new Column("ask_quantity", Column.DECIMAL));
+            new Column("ask_quantity", Column.DECIMAL)),
+    /** Bars and corporate actions on their way into the bar store. It has only text files. */
+    NEW_BARS(Stream.concat(
+                    Stream.of(new Column("symbol", "VARCHAR")),
+                    Stream.concat(Stream.of("until", "version"), BarSql.VALUES.stream())
+                            .map(name -> new Column(name, "BIGINT")))
+            .toArray(Column[]::new));
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of cannot be changed
     private final List<Column> columns;

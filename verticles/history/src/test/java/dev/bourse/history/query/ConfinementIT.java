@@ -187,7 +187,7 @@ class ConfinementIT {
     }
 
     private void seesTheRowsThatAreImportedWhileItRuns(QueryProcess process) throws Exception {
-        try (HistoryImport target = new HistoryImport(history(), TradingCalendar.of(TradingCalendar.CONTINUOUS))) {
+        try (HistoryImport target = new HistoryImport(history(), TradingCalendar.of(TradingCalendar.CONTINUOUS), 0)) {
             target.add(new Instrument(0, "M&M 'B'", 2, 0, 1, 1, 0), 1_741_100_405_000_000L, 8_325, 2, TickFlags.BUY);
             target.finish();
         }

@@ -56,7 +56,7 @@ class ReplacedFileTest {
     @Test
     void aQueryIsRepeatedIfAnImportedFileIsReplaced() throws Exception {
         HistoryFolder history = new HistoryFolder(folder);
-        try (HistoryImport target = new HistoryImport(history, TradingCalendar.of(TradingCalendar.CONTINUOUS))) {
+        try (HistoryImport target = new HistoryImport(history, TradingCalendar.of(TradingCalendar.CONTINUOUS), 0)) {
             for (int i = 1; i <= 300; i++) {
                 target.add(new Instrument(0, "A", 0, 0, 1, 1, 0), TIME + i * 1_000L, i, 1, TickFlags.BUY);
             }

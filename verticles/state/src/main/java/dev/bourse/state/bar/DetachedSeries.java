@@ -94,11 +94,11 @@ public final class DetachedSeries {
         int missing = input.lookback()
                 + 1
                 - (int) kept.stream().filter(bar -> bar.prices().isPresent()).count();
-        // A quarter more, because some bars have no prices.
+
         return kept.stream()
                 .findFirst()
                 .filter(first -> missing > 0)
-                .map(first -> new OlderBars(first.end() / 1_000, missing * 5 / 4 + 1));
+                .map(first -> new OlderBars(first.end() / 1_000, missing + 1));
     }
 
     /** Starts again from the kept bars, preceded by the response to {@link #olderBars} if that was queried. */

@@ -363,7 +363,7 @@ public final class InstrumentState {
 
     /** The import revision of the latest warm-up, or {@link WarmUp#STALE} if the state needs one. */
     public long revision() {
-        return stale ? WarmUp.STALE : revision;
+        return derived ? Long.MAX_VALUE : stale ? WarmUp.STALE : revision;
     }
 
     /** The length of the latest bar from a feed or a file in milliseconds, or 0 if the latest price came from ticks. */

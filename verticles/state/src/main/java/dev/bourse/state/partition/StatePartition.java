@@ -74,6 +74,7 @@ public final class StatePartition {
     private int version;
 
     private int size;
+    private long lastBatch;
     private long removals;
     private long missing;
     private TickOutcome lastOutcome = TickOutcome.APPLIED;
@@ -136,6 +137,11 @@ public final class StatePartition {
             nextClose = 0;
             forEach(state -> state.bars().request(requested, state.scale(), input -> warmedUp.apply(state, input)));
         }
+    }
+
+    /** The latest tick batch that this object has applied, or 0. */
+    public long lastBatch() {
+        return lastBatch;
     }
 
     /** The number of instruments. */
@@ -262,6 +268,7 @@ public final class StatePartition {
     /** Applies a batch of ticks whose batch of states has the given number. */
     public Applied apply(TickBatch ticks, long number) {
         raiseVersion(ticks.version());
+        lastBatch = ticks.header().sequence();
         if (ticks.isSeed()) {
             return applySeeds(ticks, number);
         }

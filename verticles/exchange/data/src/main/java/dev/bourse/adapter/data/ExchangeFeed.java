@@ -134,6 +134,11 @@ public final class ExchangeFeed implements Feed {
     }
 
     @Override
+    public boolean replays() {
+        return true;
+    }
+
+    @Override
     public boolean waits() {
         return true;
     }
