@@ -4,233 +4,217 @@ import dev.bourse.files.BarSpacing.BarTime;
 import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.layout.ReadHints;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.message.TickFlags;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers the rows of bars until all files are read, and then stamps their ticks with the times at which they became
- * known. A bar's prices come in its last nanosecond, and a {@link TickFlags#BAR_OPENING} comes at its start. Bars with
- * the same time are sorted by symbol, so the order of the rows has no effect. Used by one thread.
+ * Buffers the rows of bars until all files are read, and then stamps each bar with its last nanosecond, at which it
+ * became known. Bars with the same time are sorted by symbol, so the order of the rows has no effect. Used by one thread.
  */
 final class BarRows implements AutoCloseable {
-    /**
-     * Marks the first entry of a row, whose price field holds the local time. No real tick has this kind at this stage.
-     */
-    private static final int HEAD = TickFlags.BAR_OPENING;
+    /** A row's ids order its opening, bid, ask and bar. */
+    private static final int IDS_PER_ROW = 4;
 
-    private final TickSorter sorter = TickSorter.ofWholeRows(TickSorter.RUN_TICKS);
+    private static final long DAY_MILLIS = 86_400_000;
+
+    private final TickSorter sorter = TickSorter.ofBars(/* ranked= */ false);
     private final BarSpacing spacing;
     private final RegularHours hours;
-    private final FileTick head = new FileTick();
+    private final DailyRows dailyRows;
+    private final Consumer<FileTick> sink;
+    private final BiConsumer<FileTick, RecordVerdict> repeated;
+    private final Set<String> notes = new LinkedHashSet<>();
 
-    /** The newest bar of each symbol. It ends at the latest when the next one begins. */
-    private final Map<Integer, TimedRow> newest = new TreeMap<>();
+    /** The epoch days with intraday bars, for each symbol that has daily bars too. */
+    private final Map<Integer, BitSet> intradayDates = new HashMap<>();
 
-    private long lastOrigin = -1;
-    private boolean leftOutSplits;
+    /** The latest intraday and daily bar of each symbol. It ends at the latest when the next one begins. */
+    private @Nullable TimedRow[] latest = {};
 
-    /** @param close null if the row has no bar, but a split for example */
-    private record StoredRow(
-            FileTick head, List<FileTick> ticks, @Nullable FileTick close) {
-        /** The tick with the open, or else the close. */
-        FileTick first() {
-            return ticks.stream()
-                    .filter(tick -> TickFlags.isOfBar(tick.flags) && TickFlags.setsLast(tick.flags))
-                    .findFirst()
-                    .orElseThrow();
-        }
+    /** @param others the row's split, dividend and quote */
+    private record TimedRow(FileTick bar, List<FileTick> others, BarTime time, long firstId) {}
 
-        boolean hasOpen() {
-            return TickFlags.isBarPart(first().flags);
-        }
-    }
-
-    /** @param lastId the highest id that the symbol's earlier bars have used */
-    private record TimedRow(StoredRow row, BarTime time, long lastId) {}
-
-    BarRows(ReadHints hints) {
-        this.spacing = new BarSpacing(hints);
+    /**
+     * @param sink gets all ticks at the end, not sorted
+     * @param repeated gets each bar that is left out, because another row has its symbol and time
+     */
+    BarRows(ReadHints hints, Consumer<FileTick> sink, BiConsumer<FileTick, RecordVerdict> repeated) {
         this.hours = new RegularHours(hints.calendar());
+        this.spacing = new BarSpacing(hints, hours);
+        this.dailyRows = new DailyRows(hours, hints.calendar().zone());
+        this.sink = sink;
+        this.repeated = repeated;
     }
 
-    /** Keeps a tick that has a {@link FileTick#local} time. The ticks of a row come one after the other. */
+    /** Keeps a tick that has a {@link FileTick#local} time. The ticks of a row are consecutive, and its bar is last. */
     void add(FileTick tick) {
-        // A line with columns for each ticker has several bars.
-        if (tick.origin != lastOrigin || tick.symbol != head.symbol) {
-            lastOrigin = tick.origin;
-            head.symbol = tick.symbol;
-            head.nanos = tick.nanos;
-            head.origin = tick.origin;
-            head.price = tick.local;
-            head.flags = HEAD;
-            sorter.add(head);
+        if (TickFlags.closesBar(tick.flags)) {
+            dailyRows.add(tick);
         }
         sorter.add(tick);
     }
 
     /**
-     * Passes on all ticks, not sorted. Returns how the times were understood.
+     * Passes on all ticks, and returns how the times were understood.
      *
-     * @param ranks gives the place of a symbol's name among all names
-     * @param repeated gets the close of each bar that is left out, because another row has its symbol and time
+     * @param ranks the place of each symbol's name among all names
      */
-    List<String> finish(IntUnaryOperator ranks, Consumer<FileTick> sink, BiConsumer<FileTick, RecordVerdict> repeated)
-            throws IOException {
+    List<String> finish(int[] ranks) throws IOException {
         sorter.finish();
-        forEachRow(row -> {
-            if (row.close != null) {
-                spacing.add(RowLedger.file(row.head.origin), row.head.symbol, row.head.nanos, row.head.price);
-            }
-        });
-        forEachRow(row -> {
-            if (row.close != null) {
-                place(row, (long) (ranks.applyAsInt(row.head.symbol) + 1) << 36, sink, repeated);
-                return;
-            }
-            for (FileTick tick : row.ticks) {
-                tick.nanos = spacing.ofEvent(tick.symbol, tick.nanos, row.head.price);
-                sink.accept(tick);
-            }
-        });
-        newest.values().forEach(last -> emit(last, last.time.end(), sink));
-        newest.clear();
-        List<String> notes = new ArrayList<>(spacing.notes());
-        if (leftOutSplits) {
-            notes.add("splits are ignored if the prices are already adjusted for them");
-        }
-        return notes;
-    }
-
-    private void forEachRow(Consumer<StoredRow> consumer) throws IOException {
+        measure();
+        latest = new TimedRow[2 * ranks.length];
+        List<FileTick> others = new ArrayList<>();
         TickSorter.Merge merge = sorter.read(0);
-        FileTick next = new FileTick();
-        for (boolean more = merge.next(next); more; ) {
-            FileTick first = next;
-            List<FileTick> ticks = new ArrayList<>();
-            FileTick close = null;
-            next = new FileTick();
-            for (more = merge.next(next); more && next.flags != HEAD; more = merge.next(next)) {
-                close = TickFlags.closesBar(next.flags) ? next : close;
-                ticks.add(next);
-                next = new FileTick();
+        for (FileTick tick = new FileTick(); merge.next(tick); tick = new FileTick()) {
+            // A line with columns for each ticker has several rows.
+            if (!others.isEmpty() && (others.getLast().origin != tick.origin || others.getLast().symbol != tick.symbol)) {
+                emitEvents(others);
             }
-            consumer.accept(new StoredRow(first, ticks, close));
+            if (TickFlags.closesBar(tick.flags)) {
+                place(tick, others, ranks[tick.symbol]);
+                others = new ArrayList<>();
+            } else {
+                others.add(tick);
+            }
+        }
+        emitEvents(others);
+        Arrays.stream(latest).filter(Objects::nonNull).forEach(last -> emit(last, last.time.end()));
+        return Stream.concat(spacing.notes().stream(), notes.stream()).toList();
+    }
+
+    private void measure() throws IOException {
+        FileTick tick = new FileTick();
+        for (TickSorter.Merge merge = sorter.read(0); merge.next(tick); ) {
+            if (TickFlags.closesBar(tick.flags)) {
+                boolean daily = dailyRows.contains(tick);
+                spacing.add(tick, daily);
+                if (daily) {
+                    intradayDates.computeIfAbsent(tick.symbol, first -> new BitSet());
+                }
+            }
         }
     }
 
-    private void place(
-            StoredRow row, long firstId, Consumer<FileTick> sink, BiConsumer<FileTick, RecordVerdict> repeated) {
-        BarTime time = spacing.of(RowLedger.file(row.head.origin), row.head.symbol, row.head.nanos, row.head.price);
-        TimedRow before = newest.get(row.head.symbol);
+    private void emitEvents(List<FileTick> events) {
+        for (FileTick tick : events) {
+            tick.nanos = spacing.ofEvent(tick.symbol, tick.nanos, tick.local);
+            sink.accept(tick);
+        }
+        events.clear();
+    }
+
+    private void place(FileTick bar, List<FileTick> others, int rank) {
+        BarTime time = spacing.of(bar, dailyRows.contains(bar));
+        BitSet dates = time.ofDates() ? null : intradayDates.get(bar.symbol);
+        if (dates != null) {
+            dates.set(epochDay(time.end() - 1));
+        }
+        int series = 2 * rank + (time.ofDates() ? 1 : 0);
+        TimedRow before = latest[series];
         if (before == null) {
-            newest.put(row.head.symbol, new TimedRow(row, time, firstId));
+            latest[series] = new TimedRow(bar, others, time, (series + 1L) << 36);
             return;
         }
-        // Some trade files name their price column "close", and have many rows in the same second.
-        if (time.end() == before.time.end() && (row.hasOpen() || time.ofDates())) {
-            repeated.accept(
-                    Objects.requireNonNull(row.close),
-                    hasSameBar(row, before.row) ? RecordVerdict.REPEATED : RecordVerdict.DUPLICATE);
+        if (time.end() == before.time.end() && !isTrade(bar, time)) {
+            boolean same = values(bar, others).equals(values(before.bar, before.others));
+            repeated.accept(bar, same ? RecordVerdict.REPEATED : RecordVerdict.DUPLICATE);
             return;
         }
-        FileTick close = Objects.requireNonNull(before.row.close);
-        if (row.ticks.removeIf(tick -> isAdjustedFor(tick, close, row.first()))) {
-            leftOutSplits = true;
+        if (others.removeIf(tick -> isAdjustedFor(tick, before.bar, bar))) {
+            notes.add("splits are ignored if the prices are already adjusted for them");
         }
         long end = before.time.end();
         if (time.namedByEnd()) {
-            long start = Math.min(Math.max(time.start(), end), time.end() - 1);
+            long start = Math.min(Math.max(time.start(), end), time.end() - FileTick.MILLI);
             time = new BarTime(start, Math.max(start, time.opening()), time.end(), time.ofDates(), true);
         } else if (time.start() >= before.time.start()) {
-            end = Math.min(end, Math.max(time.start(), before.time.opening() + 1));
+            end = Math.min(end, Math.max(time.start(), before.time.opening() + FileTick.MILLI));
         }
-        newest.put(row.head.symbol, new TimedRow(row, time, emit(before, end, sink)));
+        emit(before, end);
+        latest[series] = new TimedRow(bar, others, time, before.firstId + IDS_PER_ROW);
+    }
+
+    private int epochDay(long nanos) {
+        return (int) Math.max(0, hours.nameOf(nanos / FileTick.MILLI) / DAY_MILLIS);
+    }
+
+    /** Some trade files name their price column "close", and have many rows in the same second. */
+    private boolean isTrade(FileTick bar, BarTime time) {
+        return bar.id == FileTick.NO_ID && !time.ofDates() && spacing.sharesTimes(bar.symbol);
     }
 
     /**
      * Whether the tick is a large split for which the prices are already adjusted. That is assumed if the open is
      * nearer to the previous close than to that close converted by the split.
      */
-    private static boolean isAdjustedFor(FileTick tick, FileTick close, FileTick open) {
+    private static boolean isAdjustedFor(FileTick tick, FileTick previous, FileTick bar) {
         if (TickFlags.kind(tick.flags) != TickFlags.SPLIT || !FileTick.isLargeSplit(tick.price, tick.size)) {
             return false;
         }
-        double move = StrictMath.log(
-                BigDecimal.valueOf(close.price, close.priceDecimals).doubleValue()
-                        / BigDecimal.valueOf(open.price, open.priceDecimals).doubleValue());
+        double move = StrictMath.log(previous.prices().close().doubleValue() / bar.prices().open().doubleValue());
         return Math.abs(move) < Math.abs(move - StrictMath.log((double) tick.price / (double) tick.size));
     }
 
-    private static boolean hasSameBar(StoredRow one, StoredRow other) {
-        List<FileTick> ours = one.ticks.stream().filter(BarRows::isPrice).toList();
-        List<FileTick> theirs = other.ticks.stream().filter(BarRows::isPrice).toList();
-        return ours.size() == theirs.size()
-                && IntStream.range(0, ours.size()).allMatch(at -> hasSameValues(ours.get(at), theirs.get(at)));
+    private static List<BigDecimal> values(FileTick bar, List<FileTick> others) {
+        Bar.Prices prices = bar.prices();
+        Stream<BigDecimal> rest = Stream.concat(Stream.of(bar), others.stream().filter(tick -> TickFlags.isQuote(tick.flags)))
+                .flatMap(tick -> Stream.of(BigDecimal.valueOf(tick.price, tick.priceDecimals), BigDecimal.valueOf(tick.size, tick.sizeDecimals)));
+        return Stream.concat(Stream.of(prices.open(), prices.high(), prices.low()), rest)
+                .map(BigDecimal::stripTrailingZeros)
+                .toList();
     }
 
-    private static boolean hasSameValues(FileTick one, FileTick other) {
-        return isEqual(one.price, one.priceDecimals, other.price, other.priceDecimals)
-                && isEqual(one.size, one.sizeDecimals, other.size, other.sizeDecimals);
-    }
-
-    private static boolean isEqual(long one, int decimals, long other, int otherDecimals) {
-        return BigDecimal.valueOf(one, decimals).compareTo(BigDecimal.valueOf(other, otherDecimals)) == 0;
-    }
-
-    private static boolean isPrice(FileTick tick) {
-        return TickFlags.isOfBar(tick.flags) || TickFlags.isQuote(tick.flags);
-    }
-
-    /** The ids order the ticks that have the same time. Returns the last id. */
-    private long emit(TimedRow timed, long end, Consumer<FileTick> sink) {
-        StoredRow row = timed.row;
-        long id = timed.lastId;
-        for (FileTick tick : row.ticks) {
-            if (!isPrice(tick)) {
-                tick.nanos = timed.time.start();
-                sink.accept(tick);
-            }
-        }
-        FileTick opening = opening(row, end);
-        opening.nanos = row.hasOpen() ? timed.time.opening() : end - 1;
-        opening.id = ++id;
-        sink.accept(opening);
-        int span = hours.flagsOfBar(timed.time.start() / FileTick.MILLI, Math.ceilDiv(end, FileTick.MILLI));
-        for (FileTick tick : row.ticks) {
-            if (isPrice(tick)) {
+    private void emit(TimedRow row, long end) {
+        FileTick bar = row.bar;
+        boolean trade = isTrade(bar, row.time);
+        for (FileTick tick : row.others) {
+            tick.nanos = row.time.start();
+            if (TickFlags.isQuote(tick.flags)) {
                 tick.nanos = end - 1;
-                tick.id = ++id;
-                tick.flags |= TickFlags.isQuote(tick.flags) ? TickFlags.BAR_PART : span;
-                sink.accept(tick);
+                tick.id = row.firstId + TickFlags.kind(tick.flags);
+                tick.flags |= trade ? 0 : TickFlags.BAR_PART;
             }
+            sink.accept(tick);
         }
-        return id;
+        bar.start = row.time.start();
+        bar.nanos = end - 1;
+        bar.opening = bar.id == FileTick.WITH_OPEN ? row.time.opening() : bar.nanos;
+        bar.id = row.firstId + IDS_PER_ROW - 1;
+        bar.flags &= ~TickFlags.DAILY_BAR;
+        if (trade) {
+            notes.add("closes that share a timestamp are read as trades (--columns price=close)");
+            bar.flags = TickFlags.TRADE;
+        } else if (row.time.ofDates()) {
+            BitSet dates = intradayDates.get(bar.symbol);
+            boolean restates = dates != null && dates.previousSetBit(epochDay(bar.nanos)) >= epochDay(bar.start);
+            bar.flags |= TickFlags.DAILY_BAR | (restates ? TickFlags.CORRECTION : 0);
+        }
+        sink.accept(bar);
     }
 
-    private static FileTick opening(StoredRow row, long end) {
-        FileTick open = row.first();
-        FileTick close = Objects.requireNonNull(row.close);
-        FileTick opening = new FileTick();
-        opening.symbol = close.symbol;
-        opening.origin = end;
-        opening.price = open.price;
-        opening.priceDecimals = open.priceDecimals;
-        opening.size = close.size;
-        opening.sizeDecimals = close.sizeDecimals;
-        opening.flags = TickFlags.BAR_OPENING | (close.flags & TickFlags.NO_VOLUME);
-        return opening;
+    /** Turns a converted bar into its {@link TickFlags#BAR_OPENING}. */
+    static void toOpening(FileTick bar) {
+        bar.price = bar.scaledBar().open();
+        bar.origin = bar.nanos + 1;
+        bar.nanos = bar.opening;
+        bar.id -= IDS_PER_ROW - 1;
+        bar.flags = TickFlags.BAR_OPENING | (bar.flags & TickFlags.NO_VOLUME);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.bourse.files;
 import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.layout.ReadHints;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.RegularHours;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -35,6 +37,10 @@ final class BarSpacing {
     private static final int MIN_REPEATS = 4;
 
     private final ReadHints hints;
+private final RegularHours hours;
+private final Map<LocalDate, Long> openings = new HashMap<>();
+
+/** The keys of daily bars among intraday ones are inverted, here and in the following maps. */
     private final Map<Integer, TreeMap<Long, Long>> stepsOfFiles = new HashMap<>();
     private final Map<Integer, Long> lengthsOfFiles = new HashMap<>();
     private final Map<Integer, SymbolSteps> symbols = new HashMap<>();
@@ -61,6 +67,7 @@ final class BarSpacing {
         private long repeats;
         private long earliestOfDay = DAY;
         private boolean onlyMidnights = true;
+private boolean sharesTimes;
 
         /** The minimum length of this symbol's bars, regardless of the other symbols in its file. */
         long ownLength() {
@@ -79,13 +86,18 @@ final class BarSpacing {
         }
     }
 
-    BarSpacing(ReadHints hints) {
+    BarSpacing(ReadHints hints, RegularHours hours) {
+this.hours = hours;
         this.hints = hints;
     }
 
-    /** @param local see {@link FileTick#local} */
-    void add(int file, int symbol, long nanos, long local) {
-        SymbolSteps own = symbols.computeIfAbsent(symbol, first -> new SymbolSteps());
+    /** @param daily see {@link DailyRows#contains} */
+    void add(FileTick bar, boolean daily) {
+        int file = key(RowLedger.file(bar.origin), daily);
+        long nanos = bar.nanos;
+        long local = bar.local;
+        SymbolSteps own = symbols.computeIfAbsent(key(bar.symbol, daily), first -> new SymbolSteps());
+        own.sharesTimes |= own.last >= 0 && nanos - own.last < FileTick.MILLI;
         if (own.last >= 0 && nanos > own.last) {
             own.step = rounded(nanos - own.last);
             own.steps++;
@@ -101,8 +113,17 @@ final class BarSpacing {
         own.onlyMidnights &= local % DAY == 0;
         own.last = nanos;
         own.lastFile = file;
-        own.weekdays.add(dateOf(local).getDayOfWeek());
+        own.weekdays.add(DayOfWeek.THURSDAY.plus(Math.floorDiv(local, DAY)));
         own.earliestOfDay = Math.min(own.earliestOfDay, Math.floorMod(local, DAY));
+    }
+
+    private static int key(int number, boolean daily) {
+        return daily ? ~number : number;
+    }
+
+    /** Whether a symbol has rows less than a millisecond apart. */
+    boolean sharesTimes(int symbol) {
+        return Objects.requireNonNull(symbols.get(symbol)).sharesTimes;
     }
 
     private void count(int file, long step) {
@@ -145,22 +166,25 @@ final class BarSpacing {
     }
 
     /**
-     * The time of the bar in a row. A single bar counts as a daily bar if it is at midnight. Otherwise it has no
-     * length.
+     * The time of the bar in a row. A single bar counts as a daily bar if it is at midnight. Otherwise it lasts a millisecond.
      */
-    BarTime of(int file, int symbol, long nanos, long local) {
-        SymbolSteps own = symbols.getOrDefault(symbol, new SymbolSteps());
+    BarTime of(FileTick bar, boolean daily) {
+        int file = key(RowLedger.file(bar.origin), daily);
+        long local = bar.local;
+        SymbolSteps own = Objects.requireNonNull(symbols.get(key(bar.symbol, daily)));
         long found = Math.max(lengthsOfFiles.computeIfAbsent(file, this::lengthOfFile), own.ownLength());
         long length = hints.barLength()
                 .map(given -> given.nominalMillis() * FileTick.MILLI)
                 .orElse(found == 0 && local % DAY == 0 ? DAY : found);
+length = daily ? Math.max(DAY, found) : length;
         note(length);
         boolean byEnd = hints.barTime().orElse(ReadHints.BarStamp.START) == ReadHints.BarStamp.END;
         if (length >= DAY && length % DAY == 0) {
             return ofDates(own, local, length, byEnd);
         }
-        long start = byEnd ? Math.max(0, nanos - Math.max(1, length)) : nanos;
-        return new BarTime(start, start, start + Math.max(1, length), false, byEnd);
+        long millis = Math.max(1, length / FileTick.MILLI);
+        long start = FileTick.MILLI * (byEnd ? Math.max(0, Math.ceilDiv(bar.nanos, FileTick.MILLI) - millis) : bar.millis());
+        return new BarTime(start, start, start + millis * FileTick.MILLI, false, byEnd);
     }
 
     private BarTime ofDates(SymbolSteps own, long local, long length, boolean statedEnd) {
@@ -185,11 +209,9 @@ final class BarSpacing {
             first = (ofMonths ? date.withDayOfMonth(1).plusMonths(1) : date.plusDays(1)).minus(period);
         }
         long start = startOf(first);
-        Instant opening = BarSize.SESSION
-                .interval(hints.calendar(), Instant.EPOCH.plusNanos(start))
-                .start();
+long opening = openings.computeIfAbsent(first, _ -> nanosOf(BarSize.SESSION.interval(hints.calendar(), Instant.EPOCH.plusNanos(start)).start()));
         long end = startOf(byEnd ? date.plusDays(1) : date.plus(period));
-        return new BarTime(start, Math.max(start, nanosOf(opening)), end, true, byEnd);
+        return new BarTime(start, Math.max(start, opening), end, true, byEnd);
     }
 
     /**
@@ -197,12 +219,12 @@ final class BarSpacing {
      * stands for the start of that date.
      */
     long ofEvent(int symbol, long nanos, long local) {
-        SymbolSteps own = symbols.get(symbol);
+        SymbolSteps own = symbols.getOrDefault(~symbol, symbols.get(symbol));
         return own != null && own.shortest >= DAY && local % DAY == 0 ? startOf(dateOf(local)) : nanos;
     }
 
     private long startOf(LocalDate date) {
-        return Math.max(0, nanosOf(hints.calendar().bounds(date).start()));
+        return Math.max(0, hours.named(date.toEpochDay() * (DAY / FileTick.MILLI)).start() * FileTick.MILLI);
     }
 
     private static long nanosOf(Instant time) {

@@ -5,22 +5,21 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Stores up to six numbers as their differences to the previous ones: first the length of each in half a byte, then
+ * Stores up to 16 numbers as their differences to the previous ones: first the length of each in half a byte, then
  * their bytes. Unlike a varint, this needs no branch for each byte.
  */
 final class DeltaCoding {
     /** The buffer space in bytes that one write or read needs. */
-    static final int ROOM = 64;
+    static final int ROOM = 144;
 
-    private static final int HEAD_BYTES = 3;
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private DeltaCoding() {}
 
     /** Writes the numbers from {@code first} on, which replace the previous ones. Returns their end in the buffer. */
     static int write(long[] numbers, int first, long[] previous, byte[] buffer, int from) {
-        int at = from + HEAD_BYTES;
-        int lengths = 0;
+        int at = from + (previous.length + 1) / 2;
+        long lengths = 0;
         for (int index = 0; index < previous.length; index++) {
             long difference = numbers[first + index] - previous[index];
             long zigzag = (difference << 1) ^ (difference >> 63);
@@ -28,18 +27,18 @@ final class DeltaCoding {
             previous[index] += difference;
             WORDS.set(buffer, at, zigzag);
             at += length;
-            lengths |= length << (4 * index);
+            lengths |= (long) length << (4 * index);
         }
-        buffer[from] = (byte) lengths;
-        buffer[from + 1] = (byte) (lengths >>> 8);
-        buffer[from + 2] = (byte) (lengths >>> 16);
+        for (int index = 0; 2 * index < previous.length; index++) {
+buffer[from + index] = (byte) (lengths >>> (Byte.SIZE * index));
+}
         return at;
     }
 
     /** Replaces the previous numbers by the next ones. Returns their end in the buffer. */
     static int read(byte[] buffer, int from, long[] previous) {
         long lengths = (long) WORDS.get(buffer, from);
-        int at = from + HEAD_BYTES;
+        int at = from + (previous.length + 1) / 2;
         for (int index = 0; index < previous.length; index++) {
             int length = (int) (lengths >>> (4 * index)) & 0xf;
             // Two shifts, since one by 64 bits would do nothing.

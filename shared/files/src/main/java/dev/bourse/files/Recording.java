@@ -7,7 +7,8 @@ import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.InstrumentDirectory;
 import dev.bourse.files.record.LocalInstruments;
 import dev.bourse.files.record.RecordVerdict;
-import dev.bourse.files.record.TickSink;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
@@ -19,18 +20,19 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ticks of recorded files in the order of their time, without repeated and cancelled trades. They can be read any
+ * The ticks and bars of recorded files in the order of their time, without repeated and cancelled trades. They can be read any
  * number of times, also by several threads.
  *
  * <pre>{@code
  * try (Recording recording = Recording.read(paths, options, instruments, listener)) {
- *     recording.forEach((instrument, time, price, size, flags) -> ...);
+ *     recording.replay(tick -> ...);
  * }
  * }</pre>
  */
@@ -38,13 +40,16 @@ public final class Recording implements AutoCloseable {
     private static final int PROGRESS_TICKS = 1 << 20;
 
     private final TickSorter sorter = new TickSorter(TickSorter.RUN_TICKS);
+    private final TickSorter bars = TickSorter.ofBars(/* ranked= */ true);
+    private final TickSorter openings = new TickSorter(TickSorter.RUN_TICKS);
+    private final List<FileTick> dividends = new ArrayList<>();
     private final LocalInstruments numbers = new LocalInstruments(Universe.EMPTY, true);
     private final List<RecordedSymbol> symbols = new ArrayList<>();
     private final RowLedger ledger;
     private final ReadListener listener;
     private long read;
     private long ticks;
-    private long openings;
+    private long openingCount = -1;
     private Universe universe = Universe.EMPTY;
 
     private Recording(ReadListener listener) {
@@ -105,18 +110,9 @@ public final class Recording implements AutoCloseable {
         return ledger.counters().report();
     }
 
-    /** Passes all ticks to the sink, on the calling thread. */
-    public void forEach(TickSink sink) throws IOException {
-        replay(tick -> {
-            if (!TickFlags.opensBar(tick.flags)) {
-                sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
-            }
-        });
-    }
-
     /**
      * Passes on all ticks on the calling thread, while a second thread merges and converts the next ones. A tick is
-     * valid only during its call. Only this method also passes on each {@link TickFlags#BAR_OPENING}.
+     * valid only during its call. A bar or a dividend is one tick with a {@link FileTick#bar}.
      */
     public void replay(Consumer<FileTick> receiver) throws IOException {
         replay(receiver, null);
@@ -128,9 +124,33 @@ public final class Recording implements AutoCloseable {
      * @param second an executor with a single thread, or null for a new one
      */
     public void replay(Consumer<FileTick> receiver, @Nullable ExecutorService second) throws IOException {
-        long total = report().ticks() + openings;
+        replay(from(0), report().ticks(), receiver, second);
+    }
+
+    /** As {@link #replay(Consumer)}, with a {@link TickFlags#BAR_OPENING} for each bar that is a market event. */
+    public void replayWithOpenings(Consumer<FileTick> receiver) throws IOException {
+        long total = report().ticks() + sortOpenings();
+        replay(new Cursor(sorter.read(0, bars, openings), 0), total, receiver, null);
+    }
+
+    private synchronized long sortOpenings() throws IOException {
+        if (openingCount < 0) {
+            openingCount = 0;
+            for (Cursor all = new Cursor(bars.read(0), 0); all.advanceToAccepted(); ) {
+                if (all.tick.isMarketEvent()) {
+                    BarRows.toOpening(all.tick);
+                    openings.add(all.tick);
+                    openingCount++;
+                }
+            }
+            openings.finish();
+        }
+        return openingCount;
+    }
+
+    private void replay(Cursor cursor, long total, Consumer<FileTick> receiver, @Nullable ExecutorService second) throws IOException {
         long done = 0;
-        try (Prefetcher<Block> blocks = new Prefetcher<>(Block::new, from(0)::fill, second)) {
+        try (Prefetcher<Block> blocks = new Prefetcher<>(Block::new, cursor::fill, second)) {
             for (Block block = blocks.next(); block.size > 0; block = blocks.next()) {
                 block.forEach(receiver);
                 done += block.size;
@@ -146,12 +166,12 @@ public final class Recording implements AutoCloseable {
 
     /** Starts to read at a time in milliseconds since 1970. */
     public Cursor from(long time) throws IOException {
-        return new Cursor(time * FileTick.MILLI);
+        return new Cursor(sorter.read(time * FileTick.MILLI, bars), time * FileTick.MILLI);
     }
 
     private void load(List<Path> paths, FileOptions options) throws IOException {
-        try (BarRows bars = new BarRows(options.hints());
-                FileLoader loader = new FileLoader(options, numbers, ledger, tick -> take(tick, bars))) {
+        try (BarRows rows = new BarRows(options.hints(), this::add, this::dropRepeated);
+                FileLoader loader = new FileLoader(options, numbers, ledger, tick -> take(tick, rows))) {
             for (Path path : paths) {
                 SourceFile.forEach(
                         path,
@@ -159,20 +179,22 @@ public final class Recording implements AutoCloseable {
                         listener,
                         file -> listener.understood(file.name(), loader.load(file)));
             }
-            addBars(bars);
+            addBars(rows);
+addDividends(new RegularHours(options.hints().calendar()));
             ledger.counters().ticks(ticks);
         }
         sorter.finish();
+bars.finish();
     }
 
-    private void take(FileTick tick, BarRows bars) {
+    private void take(FileTick tick, BarRows rows) {
         while (tick.symbol >= symbols.size()) {
             symbols.add(new RecordedSymbol(nameOf(symbols.size())));
         }
         if (tick.local == FileTick.NOT_LOCAL) {
             add(tick);
         } else {
-            bars.add(tick);
+            rows.add(tick);
         }
         progress("read", ++read, 0);
     }
@@ -181,7 +203,7 @@ public final class Recording implements AutoCloseable {
         return numbers.byId(symbol).orElseThrow().symbol();
     }
 
-    private void addBars(BarRows bars) throws IOException {
+    private void addBars(BarRows rows) throws IOException {
         List<Integer> byName = IntStream.range(0, symbols.size())
                 .boxed()
                 .sorted(Comparator.comparing(this::nameOf))
@@ -190,27 +212,44 @@ public final class Recording implements AutoCloseable {
         for (int rank = 0; rank < ranks.length; rank++) {
             ranks[byName.get(rank)] = rank;
         }
-        List<String> notes = bars.finish(symbol -> ranks[symbol], this::add, (close, verdict) -> {
-            ledger.counters().ticks(1);
-            drop(close, verdict, "another bar has the same symbol and time, but different values");
-        });
+List<String> notes = rows.finish(ranks);
         if (!notes.isEmpty()) {
             listener.understood("all files", notes);
         }
     }
 
+    private void dropRepeated(FileTick bar, RecordVerdict verdict) {
+        ledger.counters().ticks(1);
+        drop(bar, verdict, "another bar has the same symbol and time, but different values");
+    }
+
     private void add(FileTick tick) {
-        if (TickFlags.kind(tick.flags) == TickFlags.DIVIDEND) {
-            symbols.get(tick.symbol).addDividend(tick);
-            return;
-        }
-        if (TickFlags.opensBar(tick.flags)) {
-            openings++;
-        } else {
+        if (TickFlags.kind(tick.flags) != TickFlags.DIVIDEND) {
             symbols.get(tick.symbol).add(tick);
+            (TickFlags.closesBar(tick.flags) ? bars : sorter).add(tick);
             ticks++;
+        } else if (symbols.get(tick.symbol).addDividend(tick)) {
+            // Dividends come from BarRows, which does not reuse its ticks.
+            dividends.add(tick);
         }
-        sorter.add(tick);
+    }
+
+    /** Adds one tick for the dividends of each symbol and date. */
+    private void addDividends(RegularHours hours) {
+        for (FileTick tick : dividends) {
+            RegularHours.Day date = hours.at(tick.millis());
+            SortedMap<Long, BigDecimal> amounts = symbols.get(tick.symbol).dividends().subMap(date.start(), date.end());
+            if (amounts.firstKey() == tick.millis()) {
+                BigDecimal sum = amounts.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+                BarRecord total = BarRecord.amount(BarRecord.Kind.DIVIDEND, date.start(), sum);
+                tick.nanos = Math.max(0, date.start()) * FileTick.MILLI;
+                tick.price = total.close();
+                tick.priceDecimals = total.priceDecimals();
+                sorter.add(tick);
+                ticks++;
+            }
+        }
+        dividends.clear();
     }
 
     private void progress(String step, long done, long total) {
@@ -244,15 +283,15 @@ public final class Recording implements AutoCloseable {
             long done = 0;
             for (Cursor all = from(0); all.advance(); ) {
                 symbols.get(all.tick.symbol).matchCancel(all.tick);
-                progress("checked", ++done, ticks + openings);
+                progress("checked", ++done, ticks);
             }
         }
         if (symbols.stream().anyMatch(RecordedSymbol::mayLoseTicks)) {
             long done = 0;
             for (Cursor all = from(0); all.advance(); ) {
                 RecordVerdict verdict = all.evaluate();
-                progress("checked", ++done, ticks + openings);
-                if (verdict != RecordVerdict.ACCEPTED && !TickFlags.opensBar(all.tick.flags)) {
+                progress("checked", ++done, ticks);
+                if (verdict != RecordVerdict.ACCEPTED) {
                     drop(all.tick, verdict, detail(verdict, symbols.get(all.tick.symbol)));
                 }
             }
@@ -271,7 +310,9 @@ public final class Recording implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        sorter.close();
+try (bars; openings) {
+sorter.close();
+}
     }
 
     private static final class Block {
@@ -292,19 +333,16 @@ public final class Recording implements AutoCloseable {
         private final TickSorter.Merge merge;
         private final long fromNanos;
 
-        private Cursor(long fromNanos) throws IOException {
-            this.merge = sorter.read(fromNanos);
+        private Cursor(TickSorter.Merge merge, long fromNanos) {
+            this.merge = merge;
             this.fromNanos = fromNanos;
         }
 
-        /** Passes the next tick to the sink. Returns false at the end. */
-        public boolean next(TickSink sink) throws IOException {
+        /** Passes on the next tick, which is valid only during the call. Returns false at the end. */
+        public boolean next(Consumer<FileTick> receiver) throws IOException {
             boolean found = advanceToAccepted();
-            while (found && TickFlags.opensBar(tick.flags)) {
-                found = advanceToAccepted();
-            }
             if (found) {
-                sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+                receiver.accept(tick);
             }
             return found;
         }

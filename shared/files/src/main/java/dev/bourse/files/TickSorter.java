@@ -36,13 +36,19 @@ final class TickSorter implements AutoCloseable {
     /** The flags above those of the decimals. They share the upper half of {@link #REST} with the symbol. */
     private static final int UPPER_FLAGS = TickFlags.withoutDecimals(-1 << Character.SIZE);
 
-    private static final int FIELDS = 6;
+    private static final int TICK_FIELDS = 6;
+    private static final int LOCAL = 6;
+    private static final int START = 7;
+    private static final int OPENING = 8;
+    private static final int VALUES = 9;
+    private static final int BAR_FIELDS = 15;
 
     private final int runTicks;
+private final int width;
     private final boolean ranked;
     private final List<Run> runs = new ArrayList<>();
-    private final long[] written = new long[FIELDS];
-    private long[] ticks = new long[FIELDS * 1024];
+    private final long[] written;
+    private long[] ticks;
     private int count;
     private boolean inOrder;
 
@@ -55,24 +61,31 @@ final class TickSorter implements AutoCloseable {
     private record Run(long position, int ticks, long lastNanos) {}
 
     TickSorter(int runTicks) {
-        this(runTicks, true);
+        this(runTicks, TICK_FIELDS, true);
     }
 
-    private TickSorter(int runTicks, boolean ranked) {
+    private TickSorter(int runTicks, int width, boolean ranked) {
         this.runTicks = runTicks;
-        this.ranked = ranked;
+        this.width = width;
+this.ranked = ranked;
+this.written = new long[width];
+this.ticks = new long[width * 1024];
     }
 
-    /** Sorts by time and origin alone, so that the ticks of a row stay together and in their order. */
-    static TickSorter ofWholeRows(int runTicks) {
-        return new TickSorter(runTicks, false);
+    /**
+     * Also keeps the fields of bars.
+     *
+     * @param ranked false to sort by time and origin alone, so that the ticks of a row stay together and in order
+     */
+    static TickSorter ofBars(boolean ranked) {
+        return new TickSorter(RUN_TICKS / 4, BAR_FIELDS, ranked);
     }
 
     void add(FileTick tick) {
-        if (count * FIELDS == ticks.length || count == runTicks) {
+        if (count * width == ticks.length || count == runTicks) {
             makeRoom();
         }
-        int at = FIELDS * count++;
+        int at = width * count++;
         ticks[at + NANOS] = tick.nanos;
         ticks[at + ID] = tick.id;
         ticks[at + ORIGIN] = tick.origin;
@@ -83,28 +96,49 @@ final class TickSorter implements AutoCloseable {
                 | (long) tick.sizeDecimals << 16
                 | (long) (tick.flags & UPPER_FLAGS) << Integer.SIZE
                 | (char) tick.flags;
-        inOrder = at == 0 || (inOrder && compare(ticks, at - FIELDS, ticks, at) <= 0);
+if (width == BAR_FIELDS) {
+ticks[at + LOCAL] = tick.local;
+ticks[at + START] = tick.start;
+ticks[at + OPENING] = tick.opening;
+System.arraycopy(tick.values, 0, ticks, at + VALUES, BAR_FIELDS - VALUES);
+}
+        inOrder = at == 0 || (inOrder && compare(ticks, at - width, ticks, at) <= 0);
     }
 
     /** Sorts the last run, which stays in memory. */
     void finish() {
         order = new int[count];
         for (int index = 0; index < count; index++) {
-            order[index] = index * FIELDS;
+            order[index] = index * width;
         }
         if (!inOrder) {
             sort(0, count, new int[count]);
         }
     }
 
-    /** Reads the ticks from a time on, and possibly some before it. */
-    Merge read(long fromNanos) throws IOException {
-        return new Merge(fromNanos);
+    /** Reads the ticks of this and other sorters from a time on, and possibly some before it. */
+    Merge read(long fromNanos, TickSorter... others) throws IOException {
+        Merge merge = new Merge();
+        addRuns(merge, fromNanos);
+        for (TickSorter other : others) {
+            other.addRuns(merge, fromNanos);
+        }
+        return merge;
+    }
+
+    private void addRuns(Merge merge, long fromNanos) throws IOException {
+        for (int index = 0; index <= runs.size(); index++) {
+            Run run = index < runs.size() ? runs.get(index) : new Run(0, count, Long.MAX_VALUE);
+            RunReader reader = new RunReader(index, run.position(), run.ticks());
+            if (run.lastNanos() >= fromNanos && reader.advance()) {
+                merge.waiting.add(reader);
+            }
+        }
     }
 
     private void makeRoom() {
         if (count < runTicks && !(count >= ORDERED_TICKS && inOrder && followsWritten(0))) {
-            ticks = Arrays.copyOf(ticks, FIELDS * Math.min(runTicks, 8 * count));
+            ticks = Arrays.copyOf(ticks, width * Math.min(runTicks, 8 * count));
             return;
         }
         finish();
@@ -143,9 +177,10 @@ final class TickSorter implements AutoCloseable {
         return byRank != 0 ? byRank : Long.compare(one[at + ORIGIN], other[otherAt + ORIGIN]);
     }
 
-    /** Within one moment, splits come first. Other ticks follow their ids. */
+    /** Within one moment, splits come first, and then dividends. Other ticks follow their ids. */
     private static long rank(long[] fields, int at) {
-        return TickFlags.kind((char) fields[at + REST]) == TickFlags.SPLIT ? -1 : Math.max(0, fields[at + ID]);
+        int kind = TickFlags.kind((char) fields[at + REST]);
+return kind == TickFlags.SPLIT ? -2 : kind == TickFlags.DIVIDEND ? -1 : Math.max(0, fields[at + ID]);
     }
 
     private void spill(RandomAccessFile out) throws IOException {
@@ -195,20 +230,9 @@ final class TickSorter implements AutoCloseable {
     }
 
     /** The ticks of all runs in their order. Used by one thread. */
-    final class Merge {
+    static final class Merge {
         private final PriorityQueue<RunReader> waiting = new PriorityQueue<>();
         private @Nullable RunReader current;
-
-        private Merge(long fromNanos) throws IOException {
-            for (int run = 0; run < runs.size(); run++) {
-                RunReader reader = new RunReader(
-                        run, runs.get(run).position(), runs.get(run).ticks());
-                if (runs.get(run).lastNanos() >= fromNanos && reader.advance()) {
-                    waiting.add(reader);
-                }
-            }
-            current = new RunReader(runs.size(), 0, count);
-        }
 
         /** Fills in the next tick. Returns false at the end. */
         boolean next(FileTick tick) throws IOException {
@@ -231,13 +255,19 @@ final class TickSorter implements AutoCloseable {
             tick.priceDecimals = (byte) (fields[REST] >>> 24);
             tick.sizeDecimals = (byte) (fields[REST] >>> 16);
             tick.flags = (char) fields[REST] | ((int) (fields[REST] >>> Integer.SIZE) & UPPER_FLAGS);
+if (fields.length == BAR_FIELDS) {
+tick.local = fields[LOCAL];
+tick.start = fields[START];
+tick.opening = fields[OPENING];
+System.arraycopy(fields, VALUES, tick.values, 0, BAR_FIELDS - VALUES);
+}
             return true;
         }
     }
 
     /** Reads a run of the file, or the last one from memory. */
     private final class RunReader implements Comparable<RunReader> {
-        private final long[] fields = new long[FIELDS];
+        private final long[] fields = new long[width];
         private final byte[] buffer = new byte[BUFFER_BYTES];
         private final int run;
         private final int length;
@@ -256,7 +286,7 @@ final class TickSorter implements AutoCloseable {
                 return false;
             }
             if (run == runs.size()) {
-                System.arraycopy(ticks, order[read++], fields, 0, FIELDS);
+                System.arraycopy(ticks, order[read++], fields, 0, width);
                 return true;
             }
             if (read++ == 0 || at > BUFFER_BYTES - DeltaCoding.ROOM) {

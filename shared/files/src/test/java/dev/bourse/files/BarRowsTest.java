@@ -2,12 +2,24 @@ package dev.bourse.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.files.record.LocalInstruments;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.config.Settings;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +74,7 @@ final class BarRowsTest {
             2025-03-03,A,3,5
             """));
 
-        assertThat(reading.ticks).map(tick -> tick.substring(25)).containsExactly("A 3 0", "A 4 0", "Z 1 0", "Z 2 0");
+        assertThat(reading.records).map(bar -> bar.open() + " " + bar.close()).containsExactly("3 4", "1 2");
         assertThat(reading.rejects).singleElement().asString().contains("the same symbol and time");
     }
 
@@ -98,6 +110,84 @@ final class BarRowsTest {
                         "2025-03-03T10:01:59.999Z MIN 3 0",
                         "2025-03-03T23:59:59.999Z DAY 1 0",
                         "2025-03-04T23:59:59.999Z DAY 4 0");
+    }
+
+    @Test
+    void shuffledRowsGiveTheRecordsOfAFeed() throws IOException {
+        Random random = new Random(89);
+        List<BarRecord> expected = new ArrayList<>();
+        List<String> rows = new ArrayList<>();
+        // More bars than the sorter keeps in memory.
+        for (int minute = 0; minute < TickSorter.RUN_TICKS / 4 + 100; minute++) {
+            long start = 1_741_000_020_000L + 60_000L * minute;
+            List<BigDecimal> rising = Stream.generate(() -> BigDecimal.valueOf(random.nextInt(1, 10_000), random.nextInt(4))).limit(5).sorted().toList();
+            Bar.Prices prices = new Bar.Prices(rising.get(1), rising.get(4), rising.get(0), rising.get(3));
+            BigDecimal volume = BigDecimal.valueOf(random.nextInt(1, 1_000), random.nextInt(2));
+            boolean hasVwap = random.nextBoolean();
+            Bar.Totals totals = new Bar.Totals(volume, BigDecimal.ZERO, BigDecimal.ZERO, volume.multiply(rising.get(2)), random.nextInt(9));
+            expected.add(BarRecord.of(BarRecord.Kind.INTRADAY, start, start + 60_000, prices, totals, hasVwap ? BarRecord.HAS_TURNOVER : 0));
+            rows.add("%d,%s,%s,%s,%s,%s,%s,%d".formatted(start, prices.open(), prices.high(), prices.low(), prices.close(), volume, hasVwap ? rising.get(2) : "", totals.trades()));
+        }
+        Collections.shuffle(rows, random);
+
+        assertThat(Reading.of("", file("A.csv", "t,o,h,l,c,v,vw,n\n" + String.join("\n", rows))).records).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        date,high,low,close,volume,vwap             | 70 | a VWAP far outside its bar is not used
+        date,adj_high,adj_low,adj_close,volume,vwap | 10 | not used: vwap
+        """)
+    void anUnadjustedVwapIsNotUsed(String header, int vwap, String note) throws IOException {
+        Reading reading = Reading.of("", file("A.csv", header + "\n2025-03-03,11,9,10,5," + vwap));
+
+        assertThat(reading.records).map(BarRecord::flags).containsExactly(0);
+        assertThat(reading.notes).anyMatch(each -> each.contains(note));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "'', false", "T05:00Z, true", "T05:00Z, false", "T00:00Z, false", "T16:00-05:00, false"})
+    void aDailyBarFollowsTheMinutesOfItsDate(String stamp, boolean oneFile) throws IOException {
+        StringBuilder days = new StringBuilder();
+        StringBuilder minutes = new StringBuilder();
+        List<String> expected = new ArrayList<>();
+        for (int day = 3; day <= 7; day++) {
+            String date = "2025-03-0" + day;
+            days.append(date + stamp + ",A,1,2\n");
+            for (int minute = 0; minute < 2; minute++) {
+                minutes.append(date + "T21:0" + minute + "Z,A,1,2\n");
+                expected.add("INTRADAY " + date + "T21:0" + minute + ":00Z 1");
+            }
+            expected.add("DAILY " + date + "T05:00:00Z 1440");
+        }
+        String header = "time,symbol,open,close\n";
+        Path[] files = oneFile ? new Path[] {file("all.csv", header + days + minutes)} : new Path[] {file("days.csv", header + days), file("minutes.csv", header + minutes)};
+
+        Reading reading = Reading.of(Settings.of(Map.of("calendar", "us-equities")), new LocalInstruments(Universe.EMPTY, true), files);
+
+        assertThat(reading.records).map(bar -> bar.kind() + " " + Instant.ofEpochMilli(bar.start()) + " " + (bar.end() - bar.start()) / 60_000).isEqualTo(expected);
+    }
+
+    @Test
+    void aMidnightThatASpreadsheetWroteAsADateIsNoDailyBar() throws IOException {
+        Path hours = file("A.csv", "time,close\n2025-03-03 22:00,1\n2025-03-03 23:00,1\n2025-03-04,1\n2025-03-04 01:00,1");
+
+        assertThat(Reading.of("", hours).records).map(bar -> bar.end() - bar.start()).hasSize(4).containsOnly(3_600_000L);
+    }
+
+    @Test
+    void closesInTheSameSecondAreTrades() throws IOException {
+        Reading reading = Reading.of("", file("A.csv", "time,close,size\n1741082405,5,1\n1741082405,4,2\n1741082406,6,3"));
+
+        assertThat(reading.records).isEmpty();
+        assertThat(reading.ticks).map(tick -> tick.substring(tick.indexOf('A'))).containsExactly("A 5 1", "A 4 2", "A 6 3");
+    }
+
+    @Test
+    void aDigitAmongAVendorsNumbersIsNoTapeCode() throws IOException {
+        Reading reading = Reading.of("", file("A.csv", "time,price,conditions\n1741082405,5,9\n1741082406,5,37"));
+
+        assertThat(reading.ticks).hasSize(2).noneMatch(tick -> tick.contains("volume-only"));
     }
 
     private Path file(String name, String text) throws IOException {

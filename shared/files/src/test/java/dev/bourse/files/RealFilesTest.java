@@ -38,13 +38,13 @@ final class RealFilesTest {
     private FeedReport read(Path path) throws Exception {
         try (Recording ticks = Recording.read(
                 List.of(path), FileOptions.from(Settings.of(Map.of())), instruments, ReadListener.NONE)) {
-            ticks.forEach((instrument, time, price, size, flags) -> {
-                String symbol = instruments.byId(instrument).orElseThrow().symbol();
-                if (TickFlags.isTrade(flags)) {
-                    sums.merge(symbol, Sum.ZERO.plus(price, size), (sum, one) -> sum.plus(price, size));
+            ticks.replay(tick -> {
+                String symbol = instruments.byId(tick.instrument).orElseThrow().symbol();
+                if (TickFlags.isTrade(tick.flags)) {
+                    sums.merge(symbol, Sum.ZERO.plus(tick.price, tick.size), (sum, one) -> sum.plus(tick.price, tick.size));
                 }
-                firstTime = Math.min(firstTime, time);
-                lastTime = Math.max(lastTime, time);
+                firstTime = Math.min(firstTime, tick.millis());
+                lastTime = Math.max(lastTime, tick.millis());
             });
             return ticks.report();
         }
@@ -82,11 +82,11 @@ final class RealFilesTest {
     }
 
     @Test
-    void dailyPricesBecomeTwoTicksPerRow() throws Exception {
+    void dailyPricesBecomeOneBarPerRow() throws Exception {
         FeedReport report = read(SharedData.file("daily/us_56_daily_2003_2008.csv"));
 
         assertThat(report.records()).isEqualTo(70_448);
-        assertThat(report.ticks()).isEqualTo(140_896);
+        assertThat(report.ticks()).isEqualTo(70_448);
         assertThat(report.rejected()).isEmpty();
         assertThat(sums).hasSize(56);
         assertThat(Instant.ofEpochMilli(firstTime)).isEqualTo(Instant.parse("2003-01-02T23:59:59.999Z"));

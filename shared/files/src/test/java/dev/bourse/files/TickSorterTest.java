@@ -51,7 +51,7 @@ final class TickSorterTest {
                 .isEqualTo(ticks.stream()
                         .sorted(Comparator.<FileTick>comparingLong(tick -> tick.nanos)
                                 .thenComparingLong(tick ->
-                                        TickFlags.kind(tick.flags) == TickFlags.SPLIT ? -1 : Math.max(0, tick.id))
+                                        TickFlags.kind(tick.flags) == TickFlags.SPLIT ? -2 : TickFlags.kind(tick.flags) == TickFlags.DIVIDEND ? -1 : Math.max(0, tick.id))
                                 .thenComparingLong(tick -> tick.origin))
                         .map(TickSorterTest::values)
                         .toList());

@@ -1,6 +1,7 @@
 package dev.bourse.files.format;
 
 import dev.bourse.market.message.TickFlags;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Decides which statistics a US trade updates, such as last price and volume, by the sale condition tables of the
@@ -13,13 +14,34 @@ public final class SaleConditions {
 
     private SaleConditions() {}
 
-    /** The {@link TickFlags} of the condition letters in {@code bytes[from, to)}, such as {@code @F T}. */
+    /** The {@link TickFlags} of the condition letters in {@code bytes[from, to)}, such as {@code @F T}. Anything but {@linkplain #areTapeCodes tape codes} restricts nothing. */
     public static int flags(byte[] bytes, int from, int to) {
         int flags = 0;
         for (int index = from; index < to; index++) {
             flags |= ofLetter((char) bytes[index]);
         }
-        return resolved(flags);
+        return flags != 0 && areTapeCodes(bytes, from, to) ? resolved(flags) : 0;
+    }
+
+    /**
+     * Whether a string has up to four codes of the tape. The codes 4 to 9 exclude each other, so several digits without
+     * a letter are a vendor's own numbers.
+     */
+    public static boolean areTapeCodes(byte[] bytes, int from, int to) {
+        int letters = 0;
+        int codes = 0;
+        for (int index = from; index < to; index++) {
+            if (Character.isLowerCase(bytes[index]) || (bytes[index] == 'N' && isNull(bytes, from, to))) {
+                return false;
+            }
+            letters += bytes[index] >= '@' && bytes[index] <= 'Z' ? 1 : 0;
+            codes += Character.isLetterOrDigit(bytes[index]) ? 1 : 0;
+        }
+        return codes <= (letters > 0 ? 4 : 1);
+    }
+
+    private static boolean isNull(byte[] bytes, int from, int to) {
+        return new String(bytes, from, to - from, StandardCharsets.US_ASCII).matches(" *N(AN|ULL|ONE|/?A) *");
     }
 
     /** The {@link TickFlags} of a mask of AlgoSeek and LEAN. */

@@ -32,6 +32,7 @@ final class CodedColumns {
     private static final long FNV_PRIME = 0x100000001b3L;
 
     private final Layout layout;
+private final boolean vendorConditions;
     private final Consumer<String> notes;
 
     /** These columns have few different values, so most rows need no new text. */
@@ -47,7 +48,8 @@ final class CodedColumns {
         }
     }
 
-    CodedColumns(Layout layout, Consumer<String> notes) {
+    CodedColumns(Layout layout, boolean vendorConditions, Consumer<String> notes) {
+this.vendorConditions = vendorConditions;
         this.layout = layout;
         this.notes = notes;
     }
@@ -215,30 +217,13 @@ final class CodedColumns {
         if (isNull(row, column)) {
             return 0;
         }
-        if (!areLettersOfTheTape(row.bytes(), row.from(column), row.to(column))) {
+        if (vendorConditions || !SaleConditions.areTapeCodes(row.bytes(), row.from(column), row.to(column))) {
             notes.accept("numeric and word conditions are ignored; only US tape condition codes are applied");
             return 0;
         }
         notes.accept(
                 "conditions are read as US tape codes, some of which do not update prices (--columns conditions=)");
         return SaleConditions.flags(row.bytes(), row.from(column), row.to(column));
-    }
-
-    /**
-     * Whether a cell has sale conditions of the consolidated tape, of which a trade has up to four. A cell with only
-     * digits more likely has the vendor's own codes.
-     */
-    private static boolean areLettersOfTheTape(byte[] bytes, int from, int to) {
-        int letters = 0;
-        int codes = 0;
-        for (int index = from; index < to; index++) {
-            if (Character.isLowerCase(bytes[index])) {
-                return false;
-            }
-            letters += bytes[index] >= '@' && bytes[index] <= 'Z' ? 1 : 0;
-            codes += Character.isLetterOrDigit(bytes[index]) ? 1 : 0;
-        }
-        return codes == 0 || (letters > 0 && codes <= 4);
     }
 
     private String lowerCase(Row row, ColumnRole role) {
@@ -258,7 +243,7 @@ final class CodedColumns {
         return cached.lowerCase;
     }
 
-    private InvalidRow unknown(Row row, ColumnRole role, String allowed) {
+    InvalidRow unknown(Row row, ColumnRole role, String allowed) {
         return new InvalidRow(
                 RecordVerdict.UNKNOWN_MESSAGE,
                 role + " must be " + allowed + ", but is '" + row.text(layout.column(role))

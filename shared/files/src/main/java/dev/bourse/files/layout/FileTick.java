@@ -1,7 +1,16 @@
 package dev.bourse.files.layout;
 
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.TickFlags;
+import java.math.BigDecimal;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A tick as its file has it, before the decimals of its instrument are known. Mutable, and used again for each tick.
+ * A tick or a bar as its file has it, before the decimals of its instrument are known. A bar has the flag
+ * {@link TickFlags#BAR_CLOSE}, its close as the price, and its volume as the size. Mutable, and reused.
  */
 public final class FileTick {
     /** The id of a tick that has none. */
@@ -15,6 +24,32 @@ public final class FileTick {
 
     /** The value of {@link #local} for a tick whose time needs no later adjustment. */
     public static final long NOT_LOCAL = Long.MIN_VALUE;
+
+    /** The id of a bar that has an open, while the file is read. A bar with only a close has {@link #NO_ID}. */
+    public static final long WITH_OPEN = -1;
+
+    /** The indexes of a bar's {@link #values}. A VWAP or trade count of 0 is unknown. */
+    static final int OPEN = 0;
+
+    static final int HIGH = 1;
+    static final int LOW = 2;
+    static final int VWAP = 3;
+    static final int TRADES = 4;
+
+    /** One byte for each of the other values. */
+    private static final int DECIMALS = 5;
+
+    /** The bar or dividend, once the tick is converted. */
+    public @Nullable BarRecord bar;
+
+    /** The rest of a bar as written, which becomes {@link #bar}. */
+    public final long[] values = new long[DECIMALS + 1];
+
+    /** A bar's first nanosecond. */
+    public long start;
+
+    /** The nanosecond at which a bar's first price can trade. Without an open, that is its last one. */
+    public long opening;
 
     /** Number of the symbol, in the order of their first rows. */
     public int symbol;
@@ -45,12 +80,41 @@ public final class FileTick {
     public long size;
     public int sizeDecimals;
 
-    /** See {@link dev.bourse.market.message.TickFlags}. */
+    /** See {@link TickFlags}. */
     public int flags;
 
     /** Makes an id that identifies a trade but does not affect its order, which stays that of the file. */
     public static long unorderedId(long bits) {
         return bits | Long.MIN_VALUE;
+    }
+
+    void set(int index, long units, int decimals) {
+        int shift = Byte.SIZE * index;
+        values[index] = units;
+        values[DECIMALS] = (values[DECIMALS] & ~(0xffL << shift)) | (long) decimals << shift;
+    }
+
+    int decimals(int index) {
+        return (byte) (values[DECIMALS] >>> (Byte.SIZE * index));
+    }
+
+    BigDecimal value(int index) {
+        return BigDecimal.valueOf(values[index], decimals(index));
+    }
+
+    /** A bar's prices as written. */
+    public Bar.Prices prices() {
+        return new Bar.Prices(value(OPEN), value(HIGH), value(LOW), BigDecimal.valueOf(price, priceDecimals));
+    }
+
+    /** A converted bar with the decimals of {@link #price} and {@link #size}. */
+    public BarRecord scaledBar() {
+        return Objects.requireNonNull(bar).in(new Scale(priceDecimals, sizeDecimals, priceDecimals));
+    }
+
+    /** False for a dividend, and for a daily bar that restates the intraday bars of its date. */
+    public boolean isMarketEvent() {
+        return bar == null || (bar.kind().isBar() && (flags & TickFlags.CORRECTION) == 0);
     }
 
     /** The first millisecond after the bar that this tick opens. */

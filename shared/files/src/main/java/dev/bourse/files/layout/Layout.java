@@ -61,6 +61,7 @@ final class Layout {
         boolean priceIsNamed = has(ColumnRole.PRICE);
         takeUsualNames(first);
         chooseKind(!priceIsNamed && isBar(first));
+        chooseTotals();
         book = given.isEmpty() && plainNames.stream().anyMatch(OF_BOOKS::contains);
         check(first, given.isEmpty());
     }
@@ -258,6 +259,18 @@ final class Layout {
         if (has(ColumnRole.CLOSE) || (!has(ColumnRole.PRICE) && has(ColumnRole.BID))) {
             Stream.of(ColumnRole.KIND, ColumnRole.ID, ColumnRole.VENUE, ColumnRole.CONDITIONS)
                     .forEach(role -> columns[role.ordinal()] = NONE);
+        }
+    }
+
+    /** A VWAP is not adjusted along with the prices. One with bands is a chart's indicator over the whole session. */
+    private void chooseTotals() {
+        boolean foreignVwap = has(ColumnRole.CLOSE)
+                && (plainNames.get(column(ColumnRole.CLOSE)).startsWith("adj")
+                        || plainNames.stream().anyMatch(name -> name.startsWith("upperband")));
+        for (ColumnRole role : List.of(ColumnRole.VWAP, ColumnRole.TRADES)) {
+            if (!has(ColumnRole.CLOSE) || (role == ColumnRole.VWAP && foreignVwap && !stated.contains(role))) {
+                columns[role.ordinal()] = NONE;
+            }
         }
     }
 

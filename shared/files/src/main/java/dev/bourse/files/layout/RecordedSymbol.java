@@ -3,6 +3,8 @@ package dev.bourse.files.layout;
 import dev.bourse.files.format.Digits;
 import dev.bourse.files.record.InstrumentDirectory;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
@@ -56,7 +58,13 @@ public final class RecordedSymbol {
 
     /** Records a tick, and may give it an id for sorting. */
     public void add(FileTick tick) {
-        place(tick);
+if (TickFlags.closesBar(tick.flags)) {
+for (int index = FileTick.OPEN; index <= FileTick.LOW; index++) {
+prices.add(tick.values[index], tick.decimals(index));
+}
+} else {
+place(tick);
+}
         hasTrades |= TickFlags.isTrade(tick.flags);
         if (isCancelById(tick)) {
             cancels.computeIfAbsent(tick.id, id -> new TreeMap<>()).put(tick.nanos, -1L);
@@ -70,9 +78,9 @@ public final class RecordedSymbol {
         }
     }
 
-    /** Takes note of a dividend. It counts once if two files have it. */
-    public void addDividend(FileTick tick) {
-        dividends.putIfAbsent(tick.millis(), BigDecimal.valueOf(tick.price, tick.priceDecimals));
+    /** Takes note of a dividend. Returns false if another row has one at the same time. */
+    public boolean addDividend(FileTick tick) {
+        return dividends.putIfAbsent(tick.millis(), BigDecimal.valueOf(tick.price, tick.priceDecimals)) == null;
     }
 
     /** The dividends by their times in milliseconds since 1970. */
@@ -164,12 +172,19 @@ public final class RecordedSymbol {
         if (cancel != null && (isCancelById(tick) || cancel.getValue() == tick.nanos)) {
             return cancel.getValue() < 0 ? RecordVerdict.UNKNOWN_TRADE : RecordVerdict.BROKEN_TRADE;
         }
-        if (TickFlags.kind(tick.flags) != TickFlags.SPLIT) {
+tick.bar = null;
+if (TickFlags.kind(tick.flags) == TickFlags.DIVIDEND) {
+tick.bar = BarRecord.amount(BarRecord.Kind.DIVIDEND, tick.millis(), BigDecimal.valueOf(tick.price, tick.priceDecimals));
+} else if (TickFlags.kind(tick.flags) != TickFlags.SPLIT) {
             long price = DecimalsChoice.convert(tick.price, tick.priceDecimals, priceDecimals);
             long size = DecimalsChoice.convert(tick.size, tick.sizeDecimals, sizeDecimals);
             if (Digits.isFault(price) || Digits.isFault(size)) {
                 return Digits.isFault(price) ? Digits.ofPrice(price) : Digits.ofSize(size);
             }
+RecordVerdict verdict = TickFlags.closesBar(tick.flags) ? convertBar(tick, price, size) : RecordVerdict.ACCEPTED;
+if (verdict != RecordVerdict.ACCEPTED) {
+return verdict;
+}
             tick.price = price;
             tick.priceDecimals = priceDecimals;
             tick.size = size;
@@ -177,6 +192,28 @@ public final class RecordedSymbol {
             tick.flags |= extraDecimals | (hasTrades && TickFlags.isQuote(tick.flags) ? TickFlags.NO_LAST : 0);
         }
         tick.instrument = instrument.id();
+        return RecordVerdict.ACCEPTED;
+    }
+
+    private RecordVerdict convertBar(FileTick tick, long close, long size) {
+        for (int index = FileTick.OPEN; index <= FileTick.LOW; index++) {
+            long price = DecimalsChoice.convert(tick.values[index], tick.decimals(index), priceDecimals);
+            if (Digits.isFault(price)) {
+                return Digits.ofPrice(price);
+            }
+            tick.set(index, price, priceDecimals);
+        }
+        tick.price = close;
+        tick.priceDecimals = priceDecimals;
+        BigDecimal volume = BigDecimal.valueOf(size, sizeDecimals);
+        BigDecimal turnover = tick.value(FileTick.VWAP).multiply(volume);
+        tick.bar = BarRecord.of(
+                (tick.flags & TickFlags.DAILY_BAR) == 0 ? BarRecord.Kind.INTRADAY : BarRecord.Kind.DAILY,
+                tick.start / FileTick.MILLI,
+                tick.millis() + 1,
+                tick.prices(),
+                new Bar.Totals(volume, BigDecimal.ZERO, BigDecimal.ZERO, turnover, tick.values[FileTick.TRADES]),
+                (tick.flags & TickFlags.NO_VOLUME) | (tick.values[FileTick.VWAP] == 0 ? 0 : BarRecord.HAS_TURNOVER));
         return RecordVerdict.ACCEPTED;
     }
 

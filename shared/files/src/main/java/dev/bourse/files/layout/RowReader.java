@@ -4,6 +4,7 @@ import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.files.record.SymbolCache;
 import dev.bourse.market.csv.Csv;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ public final class RowReader {
             layout = survey.layoutOf(first);
             times = survey.times(layout);
             shortcut = new SameSecondParser(times, layout.column(ColumnRole.TIME));
-            ticks = new RowTicks(layout, new NumberText(survey.mark()), notes);
+            ticks = new RowTicks(layout, new NumberText(survey.mark()), survey.codes(layout, notes), notes);
             adjusted = layout.has(ColumnRole.DIVIDEND) ? Layout.NONE : layout.unused("adj(usted)?close");
             hasReceiveTime =
                     layout.has(ColumnRole.TIME) && layout.name(ColumnRole.TIME).equals(Row.RECEIVED);
@@ -117,7 +118,7 @@ public final class RowReader {
             return Optional.empty();
         }
         PlainTrades trades = new PlainTrades(
-                layout, survey.times(layout), new CodedColumns(layout, notes), row -> symbol(layout, row), sink);
+                layout, survey.times(layout), survey.codes(layout, notes), row -> symbol(layout, row), sink);
         return 2 * sample.stream().filter(trades::isPlain).count() > sample.size()
                 ? Optional.of(trades)
                 : Optional.empty();
@@ -157,6 +158,7 @@ public final class RowReader {
             tick.symbol = symbol;
             tick.nanos = nanos;
             tick.local = local;
+tick.flags |= TickFlags.closesBar(tick.flags) && shape.times.wasDate() ? TickFlags.DAILY_BAR : 0;
             tick.origin = origin;
             sink.accept(tick);
         }
@@ -211,7 +213,7 @@ public final class RowReader {
             notes.accept("no symbol column, using " + symbolOfFile + " (--symbol)");
         }
         if (layout.has(ColumnRole.CLOSE)) {
-            notes.accept("bars shorter than the input bars are not meaningful, and trades are not counted");
+            notes.accept("bars shorter than the input bars are not meaningful" + (layout.has(ColumnRole.TRADES) ? "" : ", and trades are not counted"));
         } else if (layout.has(ColumnRole.PRICE)
                 && !layout.has(ColumnRole.SIZE)
                 && !layout.has(ColumnRole.SIGNED_SIZE)) {

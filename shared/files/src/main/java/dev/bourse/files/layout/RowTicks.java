@@ -21,7 +21,12 @@ import java.util.stream.Stream;
 final class RowTicks {
 
     /** A split, a dividend, a quote and a bar. */
-    private static final int MAX_TICKS = 8;
+    private static final int MAX_TICKS = 5;
+
+    /** Odd lots and extended hours count for a VWAP but not for the range, so it can lie this far outside. */
+    private static final double VWAP_MARGIN = 0.02;
+
+    private static final double VWAP_MARGIN_WITHOUT_RANGE = 0.25;
 
     /** A ratio with at least this many decimals may be a rounded fraction. */
     private static final int ROUNDED_DECIMALS = 6;
@@ -39,13 +44,16 @@ final class RowTicks {
     private final CodedColumns codes;
     private final FileTick[] ticks =
             Stream.generate(FileTick::new).limit(MAX_TICKS).toArray(FileTick[]::new);
+    private final FileTick bar = new FileTick();
+private final Consumer<String> notes;
     private int count;
     private boolean hadNegativeBar;
 
-    RowTicks(Layout layout, NumberText numbers, Consumer<String> notes) {
+    RowTicks(Layout layout, NumberText numbers, CodedColumns codes, Consumer<String> notes) {
         this.layout = layout;
         this.numbers = numbers;
-        this.codes = new CodedColumns(layout, notes);
+        this.codes = codes;
+this.notes = notes;
     }
 
     /** The number of ticks of the last accepted row. */
@@ -77,7 +85,7 @@ final class RowTicks {
         if (has(row, ColumnRole.DIVIDEND) && units(row, ColumnRole.DIVIDEND, true) != 0) {
             dividend(row);
         }
-        if (layout.has(ColumnRole.CLOSE) && (hasNoPrices(row) || hasZeroForPrice(row))) {
+        if (layout.has(ColumnRole.CLOSE) && (hasNoPrices(row) || !readPrices(row))) {
             return count == 0 ? RecordVerdict.NO_PRICE : RecordVerdict.ACCEPTED;
         }
         quote(row);
@@ -102,7 +110,11 @@ final class RowTicks {
 
     /** A holiday has empty cells, or one negative number such as -999 in all of them and no volume. */
     private boolean hasNoPrices(Row row) {
-        String close = row.text(layout.column(ColumnRole.CLOSE));
+        int column = layout.column(ColumnRole.CLOSE);
+        if (row.has(column) && Character.isDigit(row.bytes()[row.from(column)])) {
+            return false;
+        }
+        String close = row.text(column);
         if (!has(row, ColumnRole.CLOSE) || close.equals("-")) {
             return Layout.OF_BARS.stream()
                     .allMatch(role ->
@@ -115,18 +127,27 @@ final class RowTicks {
                 && units(row, ColumnRole.SIZE, false) <= 0;
     }
 
-    private boolean hasZeroForPrice(Row row) {
+    /** Reads the prices of a bar. Returns false if 0 stands for a missing one. */
+    private boolean readPrices(Row row) {
         int zeros = 0;
         int prices = 0;
-        for (ColumnRole role : Layout.OF_BARS) {
+        for (int index = 0; index < Layout.OF_BARS.size(); index++) {
+            ColumnRole role = Layout.OF_BARS.get(index);
             if (layout.has(role)) {
-                long price = units(row, role, true);
-                hadNegativeBar |= price < 0;
-                zeros += price == 0 ? 1 : 0;
+                // The close comes last, and stays in the price.
+                bar.price = units(row, role, true);
+                bar.priceDecimals = decimals(role);
+                if (role != ColumnRole.CLOSE) {
+                    bar.set(index, bar.price, bar.priceDecimals);
+                }
+                hadNegativeBar |= bar.price < 0;
+                zeros += bar.price == 0 ? 1 : 0;
                 prices++;
             }
         }
-        return PriceRules.lacksPrice(zeros, prices, hadNegativeBar);
+        // With an id, a bar counts once if two files overlap.
+        bar.id = layout.has(ColumnRole.OPEN) ? FileTick.WITH_OPEN : prices > 1 ? -prices : FileTick.NO_ID;
+        return !PriceRules.lacksPrice(zeros, prices, hadNegativeBar);
     }
 
     /**
@@ -209,33 +230,55 @@ final class RowTicks {
     }
 
     private void bar(Row row) {
-        int first = count;
-        BigDecimal close = price(row, ColumnRole.CLOSE);
-        BigDecimal open = layout.has(ColumnRole.OPEN) ? price(row, ColumnRole.OPEN) : close;
-        BigDecimal high = layout.has(ColumnRole.HIGH) ? price(row, ColumnRole.HIGH) : open.max(close);
-        BigDecimal low = layout.has(ColumnRole.LOW) ? price(row, ColumnRole.LOW) : open.min(close);
+        BigDecimal close = BigDecimal.valueOf(bar.price, bar.priceDecimals);
+        BigDecimal open = price(FileTick.OPEN, close);
+        BigDecimal high = price(FileTick.HIGH, open.max(close));
+        BigDecimal low = price(FileTick.LOW, open.min(close));
         if (!PriceRules.isConsistent(open, high, low, close)) {
             throw new InvalidRow(
                     RecordVerdict.PRICE_RANGE,
                     "open and close are not between low and high. If the columns are in a different order,"
                             + " map them with --columns");
         }
-        for (BarPrice part : BarPrice.inOrder(close.compareTo(open) >= 0)) {
-            ColumnRole role = ColumnRole.valueOf(part.name());
-            if (layout.has(role)) {
-                priced(row, role, part.flags());
-            }
-        }
-        FileTick last = ticks[count - 1];
+        FileTick tick = next(BarPrice.CLOSE.flags());
+        tick.id = bar.id;
+        tick.price = bar.price;
+        tick.priceDecimals = bar.priceDecimals;
+        System.arraycopy(bar.values, 0, tick.values, 0, bar.values.length);
         if (has(row, ColumnRole.SIZE)) {
-            size(row, ColumnRole.SIZE, last);
+            size(row, ColumnRole.SIZE, tick);
         } else {
-            last.flags |= TickFlags.NO_VOLUME;
+            tick.flags |= TickFlags.NO_VOLUME;
         }
-        // With ids, a bar counts once if two files overlap.
-        for (int index = first; index < count && layout.has(ColumnRole.OPEN); index++) {
-            ticks[index].id = (long) index - count;
+        if (isGiven(row, ColumnRole.VWAP) && TickFlags.countsVolume(tick.flags)) {
+            vwap(row, tick, low.doubleValue(), high.doubleValue());
         }
+        if (isGiven(row, ColumnRole.TRADES)) {
+            tradeCount(row, tick);
+        }
+    }
+
+    private boolean isGiven(Row row, ColumnRole role) {
+        return has(row, role) && !row.text(layout.column(role)).equals("-");
+    }
+
+    private void vwap(Row row, FileTick tick, double low, double high) {
+        tick.set(FileTick.VWAP, units(row, ColumnRole.VWAP, true), decimals(ColumnRole.VWAP));
+        double vwap = tick.value(FileTick.VWAP).doubleValue();
+        double margin = Math.abs(vwap) * (layout.has(ColumnRole.HIGH) ? VWAP_MARGIN : VWAP_MARGIN_WITHOUT_RANGE);
+        if (vwap != 0 && (vwap < low - margin || vwap > high + margin)) {
+            notes.accept("a VWAP far outside its bar is not used. If only the prices are adjusted, pass --columns vwap=");
+            tick.set(FileTick.VWAP, 0, 0);
+        }
+    }
+
+    /** Interactive Brokers writes -1 for an unknown count. */
+    private void tradeCount(Row row, FileTick tick) {
+        long trades = DecimalsChoice.convert(units(row, ColumnRole.TRADES, false), decimals(ColumnRole.TRADES), 0);
+        if (Digits.isFault(trades) || trades < -1) {
+            throw codes.unknown(row, ColumnRole.TRADES, "a non-negative integer");
+        }
+        tick.set(FileTick.TRADES, Math.max(0, trades), 0);
     }
 
     /** Ratios of 0 and 1 stand for no split. */
@@ -275,8 +318,11 @@ final class RowTicks {
         return ratio.multiply(BigDecimal.valueOf(denominator)).setScale(0, RoundingMode.HALF_UP);
     }
 
-    private BigDecimal price(Row row, ColumnRole role) {
-        return BigDecimal.valueOf(units(row, role, true), decimals(role));
+    private BigDecimal price(int index, BigDecimal fallback) {
+        if (!layout.has(Layout.OF_BARS.get(index))) {
+            bar.set(index, fallback.unscaledValue().longValue(), fallback.scale());
+        }
+        return bar.value(index);
     }
 
     private FileTick priced(Row row, ColumnRole role, int flags) {

@@ -24,7 +24,7 @@ public final class Survey {
     private static final int MAX_UNUSABLE = 100_000;
     private static final int MAX_LAYOUTS = 1_000;
     private static final List<ColumnRole> NUMBERS =
-            Stream.concat(ColumnRole.PRICES.stream(), ColumnRole.SIZES.stream()).toList();
+            Stream.of(ColumnRole.PRICES, ColumnRole.SIZES, List.of(ColumnRole.VWAP, ColumnRole.TRADES)).flatMap(List::stream).toList();
 
     private final FileName file;
     private final ReadHints hints;
@@ -136,6 +136,16 @@ public final class Survey {
 
     List<Row> sample() {
         return sample;
+    }
+
+    /** Next to numbers such as 37, a 4 is a vendor's code too, and not that of the tape. */
+    CodedColumns codes(Layout layout, Consumer<String> notes) {
+        List<String> conditions = sample.stream()
+                .map(row -> row.text(layoutOf(row).column(ColumnRole.CONDITIONS)))
+                .toList();
+        boolean numbered = conditions.stream().anyMatch(text -> text.matches("(\\W*\\d){2}[\\W\\d]*"))
+                && conditions.stream().noneMatch(text -> text.matches("[\\W\\d]*[@A-MO-Z].*"));
+        return new CodedColumns(layout, numbered, notes);
     }
 
     TimeText times(Layout layout) {

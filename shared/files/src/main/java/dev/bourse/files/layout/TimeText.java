@@ -5,10 +5,10 @@ import dev.bourse.files.format.Times;
 import dev.bourse.files.layout.ReadHints.DateOrder;
 import dev.bourse.files.layout.ReadHints.Unit;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.RegularHours;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -35,6 +35,7 @@ final class TimeText {
 
     private final Layout layout;
     private final ReadHints hints;
+private final RegularHours hours;
     private final Optional<DateOrder> order;
     private final Optional<LocalDate> dateOfFile;
     private final Optional<Unit> unit;
@@ -50,6 +51,7 @@ final class TimeText {
     private long localSecond = -1;
     private long localOffset;
     private long written;
+private boolean wasDate;
     private String form = "";
     private byte[] bytes = {};
     private int at;
@@ -58,6 +60,7 @@ final class TimeText {
     TimeText(FileName file, Layout layout, ReadHints hints, Optional<DateOrder> order, ClockWidth clock) {
         this.layout = layout;
         this.hints = hints;
+this.hours = new RegularHours(hints.calendar());
         this.order = order;
         this.dateOfFile = hints.date().or(file::date);
         this.unit = hints.timeUnit().or(layout.known()::timeUnit);
@@ -132,6 +135,11 @@ final class TimeText {
         return nanos + zone.getRules().getOffset(Instant.EPOCH.plusNanos(nanos)).getTotalSeconds() * SECOND;
     }
 
+    /** Whether the last time was a date without a time of day. */
+    boolean wasDate() {
+        return wasDate;
+    }
+
     /** Says how the last time was read. */
     String form() {
         return form.replace("ZONE", zone.getId());
@@ -139,6 +147,7 @@ final class TimeText {
 
     private long parse(Row row) {
         written = FileTick.NOT_LOCAL;
+wasDate = false;
         select(row, ColumnRole.TIME);
         int digits = digitsAhead();
         boolean number = digits > 0
@@ -156,11 +165,11 @@ final class TimeText {
             return inZone(row, day, timeOfDay());
         }
         readDate();
-        if (at == end && hints.zone().isEmpty()) {
-            written = date.toEpochDay() * DAY_SECONDS * SECOND;
+wasDate = at == end;
+        if (wasDate && hints.zone().isEmpty()) {
+            written = Math.multiplyExact(date.toEpochDay(), DAY_SECONDS * SECOND);
             form = "trading calendar dates";
-            return Duration.between(Instant.EPOCH, hints.calendar().bounds(date).start())
-                    .toNanos();
+return Math.multiplyExact(hours.named(written / FileTick.MILLI).start(), FileTick.MILLI);
         }
         while (at < end && !isDigit(at) && " TD-,_".indexOf(bytes[at]) >= 0) {
             at++;

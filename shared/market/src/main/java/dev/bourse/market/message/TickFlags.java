@@ -26,7 +26,7 @@ public final class TickFlags {
     /** Kind, since version 4: a derived topic has no further value up to this time. The tick has sequence 0. */
     public static final int TOPIC_WATERMARK = 5;
 
-    /** Kind: a dividend. The price is the amount. A recording keeps those of its file apart from its ticks. */
+    /** Kind: a dividend. The price is the amount. */
     public static final int DIVIDEND = 6;
 
     /**

@@ -6,6 +6,8 @@ import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.cli.analyse.ResultTables.Table;
 import dev.bourse.files.Recording;
 import dev.bourse.files.table.TableFormat;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.platform.partition.Partitions;
@@ -129,7 +131,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
         }
         if (barsTable != null) {
             for (InstrumentState state : all) {
-                state.bars().forEach(barsTable);
+                state.bars().forEach(this::writeBar);
             }
             rows.put(Table.BARS, barsTable.rows());
         }
@@ -157,7 +159,13 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
                         state,
                         Instrument.isDerived(instrument.symbol()) ? List.of() : recording.splits(instrument),
                         rules.bars().indicators(),
-                        barsTable));
+this::writeBar));
+    }
+
+    private void writeBar(Instrument instrument, BarSize size, Bar bar) {
+        if (barsTable != null && rules.bars().kept().containsKey(size)) {
+            barsTable.bar(instrument, size, bar);
+        }
     }
 
     private void writeState(InstrumentState state) {

@@ -82,7 +82,7 @@ final class ScorecardTable {
 
     /** Scores the added signals, and returns the number of rows written. */
     long write(Path directory, TableFormat format) throws IOException {
-        recording.replay(this::read);
+        recording.replayWithOpenings(this::read);
         finishUntil(Long.MAX_VALUE);
         try (TableWriter file = format.create(directory, "scorecard", COLUMNS)) {
             for (Scorer.ClassScore score : scorer.scores()) {
@@ -122,7 +122,7 @@ final class ScorecardTable {
     private static boolean isPrice(FileTick tick) {
         return TickFlags.opensBar(tick.flags)
                 ? tick.barEnd() - tick.millis() <= LONGEST_BAR
-                : TickFlags.isTrade(tick.flags) && TickFlags.setsLast(tick.flags) && !TickFlags.isOfBar(tick.flags);
+                : TickFlags.isTrade(tick.flags) && TickFlags.setsLast(tick.flags) && tick.bar == null;
     }
 
     private Scorer.DateInput dateOf(long time) {

@@ -4,6 +4,8 @@ import dev.bourse.classification.evaluation.ReplayedEngines.ClosedState;
 import dev.bourse.files.Recording;
 import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
@@ -33,11 +35,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateReplay {
     /** Why a state refuses a tick of a file. */
-    private static final String REFUSAL = "a cancel matches no trade, or a value overflows 64 bits";
+    private static final String REFUSAL = "a cancel matches no trade, a bar overlaps earlier data, or a value overflows 64 bits";
 
     private static final long EPOCH = 1;
     private static final long MINUTE = 60_000;
     private static final long SHORTEST_DAY = 23 * 60 * MINUTE;
+private static final long LONGEST_DAY = 25 * 60 * MINUTE;
 
     private final Partitions partitions;
     private final StateLayout layout;
@@ -47,7 +50,6 @@ public final class StateReplay {
     private final Universe universe;
     private final @Nullable InstrumentState[] byId;
     private final long[] sequences;
-    private final long[] openings;
     /** For each instrument, the earliest time at which the next bar of its file can take effect. */
     private final long[] nextFileBars;
 
@@ -95,7 +97,10 @@ public final class StateReplay {
             NamedEngines engines,
             Universe recorded,
             Listener listener) {
-        StateRules rules = options.rules();
+        StateRules given = options.rules();
+// An official daily bar restates its week and month from the days.
+boolean needsDays = !engines.isEmpty() || given.bars().kept().keySet().stream().anyMatch(BarSize::isOfDates);
+StateRules rules = needsDays ? given.with(given.bars().plus(List.of("1d"))) : given;
         this.partitions = partitions;
         this.layout = rules.layout();
         this.listener = listener;
@@ -112,7 +117,6 @@ public final class StateReplay {
                 .toList());
         this.byId = new InstrumentState[universe.nextId()];
         this.sequences = new long[universe.nextId()];
-        this.openings = new long[universe.nextId()];
         this.nextFileBars = new long[universe.nextId()];
         this.record = new long[layout.stride()];
         this.withTimeAverages = engines.readTimeAverages();
@@ -167,21 +171,39 @@ public final class StateReplay {
         newestTime = time;
         closeUntil(time);
         if (TickFlags.opensBar(tick.flags)) {
-            openings[tick.instrument] = time;
             return true;
+        }
+        BarRecord bar = tick.bar;
+        if (bar != null && !bar.kind().isBar()) {
+            // A dividend changes nothing until the next price.
+            return count(stateOf(tick.instrument).apply(EPOCH, ++sequences[tick.instrument], bar));
         }
         if (!closing.isEmpty() && TickFlags.isOfBar(tick.flags) && closing.contains(byId[tick.instrument])) {
             // Two bars of one instrument end in the same millisecond.
             release(time);
         }
         derived.note(time);
-        if (TickFlags.closesBar(tick.flags)) {
-            closingEnd = time + 1;
-            // Days and months differ in length.
-            long length = closingEnd - openings[tick.instrument];
-            nextFileBars[tick.instrument] = time + (length < SHORTEST_DAY ? length : length * 3 / 4);
+        return bar == null
+                ? tick(tick.instrument, time, tick.price, tick.size, tick.flags)
+                : bar(tick.instrument, bar, tick.opening / FileTick.MILLI);
+    }
+
+    private boolean bar(int instrument, BarRecord bar, long opening) {
+        closingEnd = bar.end();
+        // Intraday bars can follow a day, and months differ in length.
+        long length = bar.end() - opening;
+        boolean isDay = bar.kind() == BarRecord.Kind.DAILY && length <= LONGEST_DAY;
+        nextFileBars[instrument] = bar.time() + (isDay ? 1 : length < SHORTEST_DAY ? length : length * 3 / 4);
+        InstrumentState state = stateOf(instrument);
+        listener.before(state, bar.time());
+        long sequence = ++sequences[instrument];
+        StatePartition partition = states[partitions.of(instrument)];
+        if (withRecords && partition.apply(EPOCH, instrument, sequence, bar, record)) {
+            changed(state);
         }
-        return tick(tick.instrument, time, tick.price, tick.size, tick.flags);
+        TickOutcome outcome = withRecords ? partition.lastOutcome() : state.apply(EPOCH, sequence, bar);
+        nextBarEnd = Math.min(nextBarEnd, state.bars().nextClose());
+        return count(outcome);
     }
 
     /** Closes, in order of time, the file bars, topic intervals and tick bars that end up to this time. */
@@ -236,8 +258,7 @@ public final class StateReplay {
     }
 
     private boolean tick(int instrument, long time, long price, long size, int flags) {
-        InstrumentState known = byId[instrument];
-        InstrumentState state = known == null ? addState(instrument) : known;
+InstrumentState state = stateOf(instrument);
         listener.before(state, time);
         long sequence = ++sequences[instrument];
         TickOutcome outcome;
@@ -271,6 +292,11 @@ public final class StateReplay {
     private boolean count(TickOutcome outcome) {
         estimates += outcome == TickOutcome.ESTIMATED ? 1 : 0;
         return outcome.isApplied() || outcome == TickOutcome.HELD;
+    }
+
+    private InstrumentState stateOf(int instrument) {
+        InstrumentState known = byId[instrument];
+        return known == null ? addState(instrument) : known;
     }
 
     private InstrumentState addState(int instrument) {

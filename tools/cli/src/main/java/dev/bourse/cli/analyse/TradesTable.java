@@ -55,15 +55,16 @@ final class TradesTable {
     static void write(Recording recording, Path directory, TableFormat format) throws IOException {
         try (TableWriter file = format.create(directory, "trades", COLUMNS)) {
             TradesTable table = new TradesTable(file, recording.universe());
-            recording.forEach(table::tick);
+            recording.replay(tick -> {
+if (tick.isMarketEvent()) {
+table.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+}
+});
             table.flush();
         }
     }
 
     private void tick(int id, long time, long price, long size, int flags) {
-        if (TickFlags.isTrade(flags) && TickFlags.isBarPart(flags)) {
-            return;
-        }
         if (time != now) {
             flush();
             now = time;

@@ -5,8 +5,10 @@ import dev.bourse.files.Recording;
 import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.TickFlags;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -108,7 +110,7 @@ final class RecordingSurvey {
     /** @param calendar gives the dates in the warnings */
     static RecordingSurvey of(Recording recording, TradingCalendar calendar) throws IOException {
         RecordingSurvey survey = new RecordingSurvey(recording, calendar);
-        recording.replay(survey::add);
+        recording.replayWithOpenings(survey::add);
         survey.all().forEach(survey::conclude);
         return survey;
     }
@@ -168,6 +170,9 @@ final class RecordingSurvey {
     }
 
     private void add(FileTick tick) {
+if (!tick.isMarketEvent()) {
+return;
+}
         while (byId.size() <= tick.instrument) {
             byId.add(null);
         }
@@ -178,7 +183,7 @@ final class RecordingSurvey {
         }
         end = tick.millis();
         int flags = tick.flags;
-        plainBars &= (TickFlags.opensBar(flags) || (TickFlags.isTrade(flags) && TickFlags.isOfBar(flags)))
+        plainBars &= (TickFlags.opensBar(flags) || tick.bar != null)
                 && end > seen.lastClose;
         seen.lastClose = TickFlags.closesBar(flags) ? end : seen.lastClose;
         if (TickFlags.isQuote(flags)) {
@@ -193,8 +198,18 @@ final class RecordingSurvey {
             if (tick.size == 0 && TickFlags.countsVolume(flags) && seen.emptyBars++ == 0) {
                 seen.firstEmptyBar = tick.barEnd() - 1;
             }
+} else {
+addPrices(seen, tick);
+}
+}
+
+private void addPrices(Seen seen, FileTick tick) {
+int flags = tick.flags;
+if (tick.bar != null) {
+BarRecord bar = tick.scaledBar();
+BarPrice.inOrder(bar.close() >= bar.open()).forEach(part -> addPrice(seen, tick, part.of(bar)));
         } else if (TickFlags.isQuote(flags) ? (flags & TickFlags.EMPTY) == 0 : isPrice(flags)) {
-            addPrice(seen, tick);
+            addPrice(seen, tick, tick.price);
         }
     }
 
@@ -210,18 +225,18 @@ final class RecordingSurvey {
     }
 
     private static boolean isPrice(int flags) {
-        return TickFlags.isTrade(flags) && (TickFlags.setsLast(flags) || TickFlags.isOfBar(flags));
+        return TickFlags.isTrade(flags) && TickFlags.setsLast(flags);
     }
 
-    private void addPrice(Seen seen, FileTick tick) {
+    private void addPrice(Seen seen, FileTick tick, long units) {
         boolean trade = TickFlags.isTrade(tick.flags);
-        if (tick.price == 0) {
+        if (units == 0) {
             seen.firstZero = seen.zeros++ == 0 ? end : seen.firstZero;
             return;
         }
-        seen.firstPrice = seen.firstPrice == 0 ? tick.price : seen.firstPrice;
-        seen.lowest = Math.min(seen.lowest, tick.price);
-        seen.highest = Math.max(seen.highest, tick.price);
+        seen.firstPrice = seen.firstPrice == 0 ? units : seen.firstPrice;
+        seen.lowest = Math.min(seen.lowest, units);
+        seen.highest = Math.max(seen.highest, units);
         seen.hasSizes |= tick.size > 0;
         seen.hasVolume |= trade && tick.size > 0;
         seen.hasTrades |= trade;
@@ -230,13 +245,13 @@ final class RecordingSurvey {
         }
         seen.lastTime = end;
         if (trade || (!seen.hasTrades && TickFlags.kind(tick.flags) == TickFlags.BID)) {
-            double price = (double) tick.price;
+            double price = (double) units;
             if (seen.last > 0 && price > 0 && (price >= JUMP * seen.last || seen.last >= JUMP * price)) {
                 note(
                         Anomaly.JUMP,
                         1,
                         () -> seen.instrument.symbol() + " on " + date(end) + " from "
-                                + price(seen, Math.round(seen.last)) + " to " + price(seen, tick.price));
+                                + price(seen, Math.round(seen.last)) + " to " + price(seen, units));
             }
             seen.last = price;
         }

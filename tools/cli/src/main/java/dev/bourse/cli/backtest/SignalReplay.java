@@ -10,6 +10,7 @@ import dev.bourse.cli.strategy.BacktestTrader;
 import dev.bourse.cli.strategy.BarPrices;
 import dev.bourse.files.Recording;
 import dev.bourse.files.layout.FileTick;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateColumns;
@@ -47,9 +48,7 @@ final class SignalReplay implements StateReplay.Listener {
     private final ReplayedEngines engines;
     private final List<Runnable> waiting = new ArrayList<>();
     private final Deque<Signal> signals = new ArrayDeque<>();
-    private final BarAssembler assembler = new BarAssembler();
     private @Nullable BigDecimal last;
-    private final Map<String, Long> barStarts = new HashMap<>();
     private final Map<String, List<BigDecimal>> bids = new HashMap<>();
     private final Map<String, List<BigDecimal>> asks = new HashMap<>();
     private boolean started;
@@ -59,34 +58,6 @@ final class SignalReplay implements StateReplay.Listener {
     /** Leaves the recording early. */
     private static final class Stopped extends RuntimeException {
         private static final long serialVersionUID = 1;
-    }
-
-    /** Combines the consecutive ticks that close a bar of a file into one closed bar. */
-    private static final class BarAssembler {
-        private int instrument;
-        private long nanos = -1;
-        private long open;
-        private long high;
-        private long low;
-
-        void add(FileTick tick) {
-            if (tick.instrument != instrument || tick.nanos != nanos) {
-                instrument = tick.instrument;
-                nanos = tick.nanos;
-                open = StateField.ABSENT;
-                high = tick.price;
-                low = tick.price;
-            }
-            open = open == StateField.ABSENT && TickFlags.setsLast(tick.flags) ? tick.price : open;
-            high = Math.max(high, tick.price);
-            low = Math.min(low, tick.price);
-        }
-
-        ClosedBar close(FileTick tick) {
-            add(tick);
-            nanos = -1;
-            return new ClosedBar(open, high, low, tick.price, volume(tick));
-        }
     }
 
     /** @param needsStates false if no engine reads the states, and no tick depends on them for its validity or price */
@@ -110,7 +81,7 @@ final class SignalReplay implements StateReplay.Listener {
     /** @param reports whether to report refused ticks to the recording. Only one of its readers may do so */
     void run(boolean reports) throws IOException {
         try {
-            recording.replay(tick -> apply(tick, reports));
+            recording.replayWithOpenings(tick -> apply(tick, reports));
             states.finish();
             trade();
             if (moment == Long.MIN_VALUE) {
@@ -128,7 +99,8 @@ final class SignalReplay implements StateReplay.Listener {
             return;
         }
         last = null;
-        if (!needsStates || (reports ? states.apply(tick, recording) : states.apply(tick))) {
+        boolean applied = !needsStates || (reports ? states.apply(tick, recording) : states.apply(tick));
+if (applied && tick.isMarketEvent()) {
             add(recording.universe().byId(tick.instrument).orElseThrow(), tick);
         }
         if (waiting.size() >= MAX_WAITING) {
@@ -142,19 +114,19 @@ final class SignalReplay implements StateReplay.Listener {
         if (TickFlags.opensBar(tick.flags)) {
             long end = tick.barEnd();
             long volume = volume(tick);
-            waiting.add(() -> {
-                at(time).barOpens(instrument, time, end, price, volume);
-                barStarts.put(instrument.symbol(), time);
-            });
+waiting.add(() -> at(time).barOpens(instrument, time, end, price, volume));
         } else if (TickFlags.closesBar(tick.flags)) {
-            ClosedBar bar = assembler.close(tick);
+            BarRecord scaled = tick.scaledBar();
+// Floating-point prices can exceed their range in the last digit.
+long high = Math.max(scaled.high(), Math.max(scaled.open(), price));
+long low = Math.min(scaled.low(), Math.min(scaled.open(), price));
+ClosedBar bar = new ClosedBar(scaled.open(), high, low, price, volume(tick));
+long opening = tick.opening / FileTick.MILLI;
             waiting.add(() -> {
                 at(time).barCloses(instrument, time, bar);
                 chart(instrument, time, price(instrument, price));
-                passBar(instrument, time, bar);
+                passBar(instrument, opening, time, bar);
             });
-        } else if (TickFlags.isTrade(tick.flags) && TickFlags.isBarPart(tick.flags)) {
-            assembler.add(tick);
         } else if (!TickFlags.isBarPart(tick.flags)) {
             addTick(instrument, time, price, tick.size, tick.flags);
         }
@@ -216,11 +188,11 @@ final class SignalReplay implements StateReplay.Listener {
         return BigDecimal.valueOf(Math.max(0, units), instrument.sizeDecimals());
     }
 
-    private void passBar(Instrument of, long time, ClosedBar bar) {
+    private void passBar(Instrument of, long opening, long time, ClosedBar bar) {
         if (trader.follows(of.symbol())) {
             trader.bar(
                     of.symbol(),
-                    barStarts.getOrDefault(of.symbol(), time) * MICROS,
+                    opening * MICROS,
                     (time + 1) * MICROS,
                     new BarPrices(
                             price(of, bar.open()),

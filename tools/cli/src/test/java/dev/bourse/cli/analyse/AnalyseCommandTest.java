@@ -374,6 +374,34 @@ class AnalyseCommandTest {
         assertThat(run(file.toString(), "--engines", scan).err()).contains(reason);
     }
 
+    @Test
+    void aDailyBarOverridesItsMinutesInAWeekWithoutDailyOutput() throws IOException {
+        Path file = Files.writeString(directory.resolve("A.csv"), """
+            time,open,high,low,close,volume,trades
+            2024-01-03,10,12,9,11,100,7
+            2024-01-04,11,14,10,13,200,8
+            2024-01-04 15:00,11,99,11,12,5,1
+            2024-01-04 15:01,12,12,11,11,6,2
+            """);
+
+        Run run = run(file.toString(), "--bars", "1m,1w");
+
+        assertThat(run.out()).as(run.err()).contains("4 read, 4 accepted");
+        assertThat(barsUpToTrades().stream().skip(1))
+                .containsExactly("A,1m,1704380400000,11,99,11,12,5,1", "A,1m,1704380460000,12,12,11,11,6,2", "A,1w,1704067200000,10,14,9,13,300,15");
+    }
+
+    @Test
+    void aDividendLowersThePreviousClose() throws IOException {
+        Path file = Files.writeString(directory.resolve("A.csv"), "date,close,dividend\n2024-01-03,100,0\n2024-01-04,99,2\n2024-01-05,97,0\n");
+
+        assertThat(run(file.toString()).out()).contains("3 read, 3 accepted");
+
+        List<String> states = Files.readAllLines(directory.resolve("out/states.csv"));
+        int column = List.of(states.getFirst().split(",")).indexOf("previous_close");
+        assertThat(states).map(row -> row.split(",", -1)[column]).containsExactly("previous_close", "", "98", "99");
+    }
+
     private record Run(int code, String out, String err) {}
 
     private Run run(String... arguments) {

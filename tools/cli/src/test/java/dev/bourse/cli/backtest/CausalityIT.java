@@ -139,6 +139,17 @@ final class CausalityIT {
     }
 
     @Test
+    void aDailyBarChangesNoTradeOnItsMinutes() throws IOException {
+        List<String> minutes = Market.MINUTES.rows(new Random(9), 0, STEPS);
+        List<String> mixed = new ArrayList<>(minutes);
+        mixed.add("2025-03-03,AAA,50,200,40,60,900000");
+
+        assertThat(table(new BacktestCommand(), Market.MINUTES, mixed, "trades"))
+                .hasSizeGreaterThan(10)
+                .isEqualTo(table(new BacktestCommand(), Market.MINUTES, minutes, "trades"));
+    }
+
+    @Test
     void aMovingAverageTradesAtTheOpenAfterEachCrossing() throws IOException {
         Random random = new Random(8);
         List<String> rows = new ArrayList<>(List.of("symbol,date,open,close"));

@@ -4,6 +4,7 @@ import dev.bourse.data.feed.TickIntake.Result;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.tick.TickBlock;
 import dev.bourse.files.Recording;
+import dev.bourse.market.bar.BarRecord;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -127,7 +128,7 @@ final class FileReplay {
                 .executeBlocking(
                         () -> {
                             empty.clear();
-                            while (!empty.isFull() && cursor.next(empty)) {
+                            while (!empty.isFull() && cursor.next(empty::add)) {
                                 // Nothing to do: next() has added the tick to the block.
                             }
                             return empty;
@@ -147,7 +148,8 @@ final class FileReplay {
                 waitFor(delay);
                 return false;
             }
-            Result result = context.intake()
+            BarRecord record = current.record(index);
+Result result = record != null ? context.intake().offer(instrument, record) : context.intake()
                     .offer(instrument, 1, tickTime, current.price(index), current.size(index), current.flags(index));
             if (result == Result.FULL) {
                 return false;

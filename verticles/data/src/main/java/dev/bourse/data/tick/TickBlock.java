@@ -1,6 +1,9 @@
 package dev.bourse.data.tick;
 
+import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.record.TickSink;
+import dev.bourse.market.bar.BarRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Up to {@link #CAPACITY} ticks in columns, passed from the thread that reads to the one that processes them. Used by
@@ -15,6 +18,7 @@ public final class TickBlock implements TickSink {
     private final long[] prices = new long[CAPACITY];
     private final long[] sizes = new long[CAPACITY];
     private final int[] flags = new int[CAPACITY];
+private final @Nullable BarRecord[] records = new BarRecord[CAPACITY];
     private int size;
 
     public int size() {
@@ -45,6 +49,17 @@ public final class TickBlock implements TickSink {
         return flags[index];
     }
 
+    /** The bar or dividend, or null for a tick. */
+    public @Nullable BarRecord record(int index) {
+        return records[index];
+    }
+
+    /** Appends a tick or a bar of a file. The block must not be full. */
+    public void add(FileTick tick) {
+        tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+        records[size - 1] = tick.bar;
+    }
+
     /** Appends a tick. The block must not be full. */
     @Override
     public void tick(int instrument, long time, long price, long tickSize, int tickFlags) {
@@ -53,6 +68,7 @@ public final class TickBlock implements TickSink {
         prices[size] = price;
         sizes[size] = tickSize;
         flags[size] = tickFlags;
+records[size] = null;
         size++;
     }
 

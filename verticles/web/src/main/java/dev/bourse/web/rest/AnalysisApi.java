@@ -376,7 +376,7 @@ public final class AnalysisApi {
         List<Indicator> indicators =
                 parameter(request, Parameters.INDICATORS, Indicator::parseAll).orElse(List.of());
         int limit = request.number(Parameters.LIMIT, 300);
-        int needed = limit + (indicators.isEmpty() ? 0 : Indicator.WARM_UP_BARS);
+        int needed = Math.min(BarLookup.MAX_BARS, limit + Indicator.warmUpBars(indicators));
         long end = request.whole(Parameters.END_TIME, BarLookup.NOW);
         boolean invents =
                 request.text(Parameters.SIMULATED).map(Boolean::parseBoolean).orElse(false);

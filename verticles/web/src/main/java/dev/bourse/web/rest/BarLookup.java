@@ -2,6 +2,7 @@ package dev.bourse.web.rest;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.web.observe.HistoryQueries;
@@ -25,6 +26,9 @@ public record BarLookup(
 
     /** With an end time, this many of the newest bars of the analysis are searched. */
     private static final int SEARCHED_BARS = 5_000;
+
+/** The most bars that the state group returns. */
+static final int MAX_BARS = SEARCHED_BARS + Indicator.WARM_UP_BARS;
 
     /** Bars, oldest first. */
     public record Found(List<Bar> invented, List<Bar> real) {

@@ -8,13 +8,13 @@ import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.LocalInstruments;
 import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarJoin;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.calendar.Interval;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
-import dev.bourse.market.message.TickFlags;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.crowd.CrowdStock;
 import dev.bourse.simulator.crowd.DayShape;
@@ -37,7 +37,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The bars of a user's files, as the past of US stocks that go on from their last closes. Immutable. */
 public final class UserBars {
@@ -141,60 +140,35 @@ public final class UserBars {
         if (bars.stream().noneMatch(bar -> bar.end() - bar.start() <= period.nominalMillis() * 1_000)) {
             return Optional.empty();
         }
-        Deque<Bar> sums = new ArrayDeque<>();
-        for (Bar bar : bars.reversed()) {
+        BarJoin join = new BarJoin(calendar, period);
+        for (Bar bar : bars) {
             // A daily bar has the date of the file in UTC, whose middle has the same date in the market's zone.
             Interval interval = period.interval(calendar, instant((bar.start() + bar.end()) / 2));
-            Bar part = new Bar(
-                    DayShape.micros(interval.start()), DayShape.micros(interval.end()), bar.prices(), bar.totals());
-            if (!sums.isEmpty() && sums.getFirst().start() == part.start()) {
-                sums.addFirst(joined(part, sums.removeFirst()));
-            } else if (part.end() <= before && sums.size() < limit) {
-                sums.addFirst(part);
+            long end = DayShape.micros(interval.end());
+            if (end <= before) {
+                join.add(new Bar(DayShape.micros(interval.start()), end, bar.prices(), bar.totals()));
             }
         }
-        return Optional.of(List.copyOf(sums));
-    }
-
-    private static Bar joined(Bar earlier, Bar later) {
-        Bar.Prices prices =
-                earlier.prices().orElseThrow().followedBy(later.prices().orElseThrow());
-        return new Bar(
-                earlier.start(),
-                later.end(),
-                Optional.of(prices),
-                earlier.totals().plus(later.totals()));
+        return Optional.of(join.newest(limit, Long.MIN_VALUE));
     }
 
     private static Instant instant(long micros) {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
-    /** Puts the ticks of one stock together to bars again. */
+    /** The latest bars of one stock. */
     private static final class Series {
         final Instrument instrument;
         final Deque<Bar> bars = new ArrayDeque<>();
-        private Bar.@Nullable Prices prices;
-        private long start;
 
         Series(Instrument instrument) {
             this.instrument = instrument;
         }
 
         void add(FileTick tick, int max) {
-            if (!TickFlags.opensBar(tick.flags) && (!TickFlags.isOfBar(tick.flags) || TickFlags.isQuote(tick.flags))) {
-                return;
-            }
-            BigDecimal price = BigDecimal.valueOf(tick.price, tick.priceDecimals);
-            Bar.Prices alone = new Bar.Prices(price, price, price, price);
-            start = prices == null ? tick.millis() * 1_000 : start;
-            prices = prices == null ? alone : prices.followedBy(alone);
-            if (TickFlags.closesBar(tick.flags)) {
-                BigDecimal volume = BigDecimal.valueOf(tick.size, tick.sizeDecimals);
-                Bar.Totals totals = new Bar.Totals(volume, BigDecimal.ZERO, BigDecimal.ZERO, volume.multiply(price), 1);
-                bars.addLast(new Bar(start, (tick.millis() + 1) * 1_000, Optional.of(prices), totals));
-                prices = null;
-            }
+if (tick.bar != null && tick.isMarketEvent()) {
+bars.addLast(tick.scaledBar().toBar());
+}
             if (bars.size() > max) {
                 bars.removeFirst();
             }
