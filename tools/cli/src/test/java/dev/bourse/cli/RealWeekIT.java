@@ -1,18 +1,12 @@
 package dev.bourse.cli;
 
+import static dev.bourse.cli.SignalProcesses.CALENDAR;
+import static dev.bourse.cli.SignalProcesses.PARTITIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.bourse.cli.cluster.GroupProcess;
-import dev.bourse.cli.cluster.LocalCluster;
-import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.history.query.HistoryDatabase;
-import dev.bourse.history.query.QueryLimits;
-import dev.bourse.history.storage.HistoryFolder;
-import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.file.SharedData;
 import dev.bourse.platform.process.FreePorts;
-import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.platform.process.Program;
 import dev.bourse.platform.time.Polling;
 import dev.bourse.servers.EmbeddedRedis;
@@ -21,11 +15,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Imports real daily bars, sends the following week's minute bars over HTTP, and kills all processes midweek. */
 @Tag("long")
 class RealWeekIT {
-    private static final String CALENDAR = "--calendar=us-equities";
-    private static final int PARTITIONS = 8;
+    /** They come from the import, so unlike in the files, they take no sequence numbers. */
+private static final int DAILY_BARS = 337;
 
     /** Only the live system computes the index unasked. */
     private static final String STOCKS = " WHERE symbol <> '^INDEX'";
@@ -78,10 +70,7 @@ class RealWeekIT {
     @TempDir
     private Path folder;
 
-    private final int feedPort = FreePorts.tcp();
-    private final int exchangePort = FreePorts.firstOf(NodePorts.OF_A_NODE);
-    private final Map<String, String> cluster = LocalCluster.isolated(List.of("127.0.0.1"));
-    private final Map<String, GroupProcess> processes = new TreeMap<>();
+private SignalProcesses service;
     private final NavigableMap<String, String> minutes = new TreeMap<>();
     private final List<String> signalIds = new ArrayList<>();
     private String cursor = "oldest";
@@ -98,6 +87,7 @@ class RealWeekIT {
     @BeforeEach
     void prepare() throws IOException {
         redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
+service = new SignalProcesses(folder, List.of(), List.of("--classification.python-engines=true", "--redis.url=" + redis.url()));
         Assumptions.assumeTrue(Program.run("python3", "-V").code() == 0, "python3 is missing");
         days = SharedData.file("bars/us_days_20120601_20131003.csv");
         week = SharedData.file("bars/us_minutes_20131004_20131011.csv.gz");
@@ -120,36 +110,33 @@ class RealWeekIT {
 
     @AfterEach
     void stop() {
-        killAll();
+        service.killAll();
         redis.close();
     }
 
     @Test
     void oneProcessGivesTheSignalsOfAnalyse() throws IOException {
-        Command.bourse("history", "import", days.toString(), "--folder=" + history());
-        startOneProcess();
-        sendWeekAndCompare(this::startOneProcess);
+        Command.bourse("history", "import", days.toString(), "--folder=" + service.history());
+        service.startOneProcess();
+        sendWeekAndCompare(service::startOneProcess);
     }
 
     @Test
     void theFatJarsGiveTheSignalsOfAnalyse() throws IOException {
-        startJars();
-        Command.bourse("history", "import", days.toString(), CALENDAR, "--folder=" + history());
-        sendWeekAndCompare(this::startJars);
+        service.startJars();
+        Command.bourse("history", "import", days.toString(), CALENDAR, "--folder=" + service.history());
+        sendWeekAndCompare(service::startJars);
     }
 
     @Test
     void anImportInTheMiddleOfTheWeekGivesTheSameValues() throws IOException {
-        startOneProcess();
+        service.startOneProcess();
         awaitEngine();
         send("", KILL);
-        Command.bourse("history", "import", days.toString(), "--folder=" + history());
-        await().pollInterval(Polling.SLOW)
-                .until(() -> query("SELECT DISTINCT symbol FROM signals" + STOCKS + " AND engine = 'trend'")
-                                .size()
-                        == SESSIONS.size());
-        killAll();
-        startOneProcess();
+        Command.bourse("history", "import", days.toString(), "--folder=" + service.history());
+        awaitMatches(service.api(), "sma_200_1d > 0", SESSIONS.size());
+        service.killAll();
+        service.startOneProcess();
         sendRestAndCheckValues();
     }
 
@@ -157,17 +144,17 @@ class RealWeekIT {
     @Test
     void aScanThatIsDeployedLateGivesTheSignalsOfOneThatRanAllAlong() throws IOException {
         String scan = "rsi_14_1m < 60 AND last > ema_200_1m or ema_9_15m crosses above sma_120_15m";
-        Command.bourse("history", "import", days.toString(), "--folder=" + history());
-        startOneProcess();
+        Command.bourse("history", "import", days.toString(), "--folder=" + service.history());
+        service.startOneProcess();
         awaitEngine();
         send("", "2013-10-10T10:00");
-        MarketApi api = new MarketApi(process("web").awaitPage());
+        MarketApi api = service.api();
         awaitMatches(api, "time = " + (Instant.parse("2013-10-10T14:00:00Z").toEpochMilli() - 1), 4);
 
         api.operator(folder.resolve(".bourse/gateway"))
                 .post("engines", JsonObject.of("id", "scan", "scan", scan).encode());
         await().pollInterval(Polling.SLOW)
-                .until(() -> process("classification").metric("bourse_classification_registry_changes_total")
+                .until(() -> service.process("classification").metric("bourse_classification_registry_changes_total")
                         >= 2 * PARTITIONS);
         send("2013-10-10T10:00", CHECK);
 
@@ -184,7 +171,7 @@ class RealWeekIT {
                 + " WHERE engine = 'scan' AND epoch_ms(time) > "
                 + from;
         await().pollInterval(Polling.SLOW)
-                .untilAsserted(() -> assertThat(query(recorded))
+                .untilAsserted(() -> assertThat(service.query(recorded))
                         .hasSizeGreaterThan(100)
                         .containsExactlyInAnyOrderElementsOf(expected));
     }
@@ -202,27 +189,27 @@ class RealWeekIT {
         awaitEngine();
         send("", KILL);
         readSignals();
-        killAll();
+        service.killAll();
         deployment.start();
         sendRestAndCheckValues();
 
         List<String> expected = analysedSignals("range,crossover,reversion," + engine);
         String recorded = "SELECT epoch_ms(time), symbol, sequence, engine, class, strength FROM signals" + STOCKS;
         await().pollInterval(Polling.SLOW)
-                .untilAsserted(() -> assertThat(query(recorded)).containsExactlyInAnyOrderElementsOf(expected));
+                .untilAsserted(() -> assertThat(service.query(recorded)).containsExactlyInAnyOrderElementsOf(expected));
         await().pollInterval(Polling.SLOW)
-                .untilAsserted(() -> assertThat(query("SELECT count(*) FROM bars" + STOCKS))
+                .untilAsserted(() -> assertThat(service.query("SELECT count(*) FROM bars" + STOCKS))
                         .containsExactly(String.valueOf(13_429 + 1_348)));
         await().pollInterval(Polling.SLOW).untilAsserted(() -> {
             readSignals();
             assertThat(signalIds)
                     .doesNotHaveDuplicates()
-                    .containsExactlyInAnyOrderElementsOf(query("SELECT id FROM signals"));
+                    .containsExactlyInAnyOrderElementsOf(service.query("SELECT id FROM signals"));
         });
     }
 
     private void readSignals() {
-        JsonObject page = new MarketApi(process("web").awaitPage()).get("analysis/signals?limit=1000&after=" + cursor);
+        JsonObject page = service.api().get("analysis/signals?limit=1000&after=" + cursor);
         page.getJsonArray("signals").forEach(signal -> signalIds.add(((JsonObject) signal).getString("id")));
         cursor = page.getString("cursor");
         if (!page.getJsonArray("signals").isEmpty()) {
@@ -233,7 +220,7 @@ class RealWeekIT {
     private void sendRestAndCheckValues() {
         // The vendor resends the minutes before the crash.
         send("2013-10-08T11:55", CHECK);
-        MarketApi api = new MarketApi(process("web").awaitPage());
+        MarketApi api = service.api();
         SESSIONS.forEach((symbol, values) -> {
             JsonObject state = await().pollInterval(Polling.SLOW)
                     .until(
@@ -245,7 +232,7 @@ class RealWeekIT {
         String averages = "SELECT DISTINCT symbol, strength FROM signals WHERE engine = 'trend'"
                 + " AND time BETWEEN '2013-10-11 08:00' AND '2013-10-11 19:59' ORDER BY symbol";
         await().pollInterval(Polling.SLOW)
-                .untilAsserted(() -> assertThat(query(averages)).isEqualTo(AVERAGES));
+                .untilAsserted(() -> assertThat(service.query(averages)).isEqualTo(AVERAGES));
     }
 
     private static String values(JsonObject session) {
@@ -272,7 +259,7 @@ class RealWeekIT {
                 .skip(1)
                 .map(line -> line.split(",", -1))
                 .filter(row -> Long.parseLong(row[0]) >= start)
-                .map(row -> String.join(",", row[0], row[1], row[2], row[3], row[5], plain(row[6])))
+                .map(row -> String.join(",", row[0], row[1], String.valueOf(Long.parseLong(row[2]) - DAILY_BARS), row[3], row[5], plain(row[6])))
                 .toList();
     }
 
@@ -281,84 +268,30 @@ class RealWeekIT {
         Map<String, String> hours = new TreeMap<>();
         minutes.subMap(from, until)
                 .forEach((time, bars) -> hours.merge(time.substring(0, time.indexOf(':')), bars, String::concat));
-        MarketApi feed = new MarketApi("http://127.0.0.1:" + feedPort);
-        for (String body : hours.values()) {
-            HttpResponse<String> response =
-                    await().until(() -> feed.send("POST", "ticks", body), sent -> sent.statusCode() != 503);
-            assertThat(new JsonObject(response.body()).getLong("rejected"))
-                    .as(response.body())
-                    .isZero();
-        }
+        hours.values().forEach(service::post);
     }
 
-    private void startOneProcess() throws IOException {
-        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx1g"));
-        command.addAll(List.of("run", "--log.console=true", "--exchange.port=" + exchangePort, "--gateway.port=0"));
-        Stream.of("data", "classification", "web", "history")
-                .map(this::settings)
-                .forEach(command::addAll);
-        start("run", command).awaitUp();
-    }
 
-    private void startJars() throws IOException {
 
-        cluster.put("cluster.partitions", String.valueOf(PARTITIONS));
-        for (String group : List.of("history", "state", "classification", "web", "data")) {
-            List<String> command = new ArrayList<>(List.of(Command.jar(group, settings(group))));
-            command.addAll(SettingSources.asArguments(cluster));
-            start(group, command).awaitJoined();
-        }
-        processes.values().forEach(GroupProcess::awaitUp);
-    }
 
-    private List<String> settings(String group) {
-        return switch (group) {
-            case "data" -> List.of("--data.feed=http", "--data.http.address=127.0.0.1:" + feedPort);
-            case "classification" -> List.of("--classification.python-engines=true", "--redis.url=" + redis.url());
-            case "web" -> List.of("--web.port=0");
-            case "history" -> List.of("--history.port=0", "--trading.enabled=false");
-            default -> List.of();
-        };
-    }
 
-    private GroupProcess start(String name, List<String> command) throws IOException {
-        command.addAll(List.of(CALENDAR, "--management.port=0"));
-        ProcessBuilder builder =
-                Command.prepare(Map.of(), command.toArray(String[]::new)).directory(folder.toFile());
-        GroupProcess started = new GroupProcess(name, builder, folder.resolve(name + ".log"), line -> {});
-        processes.put(name, started);
-        return started;
-    }
 
-    private GroupProcess process(String group) {
-        return processes.getOrDefault(group, processes.values().iterator().next());
-    }
+
+
+
+
 
     private void awaitEngine() {
         await().pollInterval(Polling.SLOW)
                 .until(() ->
-                        process("classification").metric("bourse_classification_registry_changes_total") >= PARTITIONS);
+                        service.process("classification").metric("bourse_classification_registry_changes_total") >= PARTITIONS);
     }
 
-    private void killAll() {
-        processes.values().forEach(GroupProcess::kill);
-        processes.values().forEach(process -> process.ended().join());
-    }
 
-    private Path history() {
-        return folder.resolve("data/history");
-    }
 
-    private List<String> query(String sql) throws IOException {
-        List<String> rows = new ArrayList<>();
-        try (HistoryDatabase database = new HistoryDatabase(new HistoryFolder(history()))) {
-            database.scan(
-                    sql,
-                    new QueryLimits(Duration.ofMinutes(1), 256, 1, 0),
-                    row -> rows.add(row.stream().map(String::valueOf).collect(Collectors.joining(","))));
-        }
-        return rows;
-    }
+
+
+
 
     private static String plain(String number) {
         return new BigDecimal(number).stripTrailingZeros().toPlainString();

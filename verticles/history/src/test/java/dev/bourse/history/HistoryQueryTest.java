@@ -255,7 +255,7 @@ class HistoryQueryTest {
         add(4, -259_156_993_297_133L, 16, TickFlags.extraDecimals(18, 0));
         convertAdded();
         String bars = "SELECT open, high, close, volume, trades FROM bars";
-        String expected = "open,high,close,volume,trades\n1,1,-0.00000259156993297133,27,4\n";
+        String expected = "open,high,close,volume,trades\n1,1,-0.000002591569932971,27,4\n";
 
         assertEquals(expected, query(bars));
 

@@ -3,9 +3,12 @@ package dev.bourse.cli.history;
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.InputReport;
 import dev.bourse.files.Recording;
+import dev.bourse.files.layout.FileTick;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.HistoryImport;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.time.Clock;
 import java.io.IOException;
@@ -82,12 +85,7 @@ final class HistoryImportCommand implements Callable<Integer> {
                 InputReport report = new InputReport(history.imported(), command);
                 Recording recording = input.read(Map.of("calendar", calendar), report)) {
             int code = report.conclude(recording.report());
-            recording.replay(tick -> target.add(
-                    recording.universe().byId(tick.instrument).orElseThrow(),
-                    tick.nanos / NANOS_PER_MICRO,
-                    tick.price,
-                    tick.size,
-                    tick.flags));
+            recording.replay(tick -> add(target, recording.universe().byId(tick.instrument).orElseThrow(), tick));
             print(target.finish(), dates, code == 0 ? "" : ", rejects in " + history.imported(), command.getOut());
             return code;
         } catch (UncheckedIOException failure) {
@@ -97,7 +95,12 @@ final class HistoryImportCommand implements Callable<Integer> {
         }
     }
 
-    private void print(HistoryImport.Result result, TradingCalendar dates, String rejects, PrintWriter out) {
+    private static void add(HistoryImport target, Instrument instrument, FileTick tick) {
+    if (tick.bar != null) { target.add(instrument.symbol(), tick.bar); }
+    else if (!TickFlags.opensBar(tick.flags)) { target.add(instrument, tick.nanos / NANOS_PER_MICRO, tick.price, tick.size, tick.flags); }
+}
+
+private void print(HistoryImport.Result result, TradingCalendar dates, String rejects, PrintWriter out) {
         out.printf(
                 Locale.ROOT,
                 "imported  %,d ticks and %,d bars into %s%s%n",

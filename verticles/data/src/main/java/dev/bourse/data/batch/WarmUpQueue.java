@@ -67,7 +67,8 @@ public final class WarmUpQueue {
         this.sequences = sequences;
     }
 
-    public void mode(Mode next) {
+    /** Call it when the feeds change. */
+public void mode(Mode next) {
         mode = next;
     }
 

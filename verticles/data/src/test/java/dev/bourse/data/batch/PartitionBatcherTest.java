@@ -3,11 +3,10 @@ package dev.bourse.data.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.data.tick.LiveTick;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
-import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
 import java.util.ArrayList;
@@ -84,30 +83,33 @@ final class PartitionBatcherTest {
         return taken;
     }
 
-    @Test
-    void batchesAheadOfAFirstTickDoNotCoverItSoThatACrashLosesNothing() {
-        batcher.resume(new long[] {5}, 0);
-        batcher.seeds().enable(true);
-        batcher.offer(OverflowPolicy.BLOCK, 0, 1, 1_000, 10, 1, 0, 0);
-        offered++;
-        byte[] records = batcher.mark().recent();
-        batcher.offer(OverflowPolicy.BLOCK, 1, 1, 1_000, 20, 1, 0, 0);
-        batcher.recent().add(new LiveTick(1, 1_000, 20, 1, 0));
-        offered++;
-        batcher.watermark(0, 2_000);
+@Test
+void aFirstTickWaitsForItsWarmUp() {
+    batcher.warmUps().mode(WarmUpQueue.Mode.LIVE);
+    assertThat(batcher.offer(OverflowPolicy.SHED, 1, 1, 1_000, 100, 10, 0, 0)).isFalse();
 
-        TickBatchBuilder seeds = new TickBatchBuilder(3);
-        List.of(17, 18, 19).forEach(price -> seeds.add(1, 0, price, price, 1, TickFlags.SEED, 0));
-        batcher.seed(seeds.build(new BatchHeader(0, 0, 1, 0, 0, 0)), 0);
-        batcher.heartbeat(0);
-        assertThat(batcher.mark().sequences()).startsWith(6, 3);
-        assertThat(batcher.mark().recent()).isEqualTo(records);
+    batcher.warmUps().add(1, WarmUp.of(0, List.of()), batcher.warmUps().beginRequest());
+    batcher.flush(0);
+    offer(OverflowPolicy.SHED, 1, 100);
+    batcher.flush(0);
 
-        batcher.seeds().done(1);
-        batcher.flush(0);
-        assertThat(sent).containsExactly("0 [0#6@10x1]", "0 [1#1@17x1, 1#2@18x1, 1#3@19x1]", "2000 [1#4@20x1]");
-        assertThat(passed).containsExactly(1L, 1L, 2L);
+    assertThat(sent).containsExactly("0 [1#0@0x0]", "0 [1#1@100x10]");
+}
+
+@Test
+void aWarmUpCarriesExactlyTheTicksThatTheHistoryLacked() {
+    batcher.warmUps().beginRequest();
+    for (int price = 100; price < 102; price++) {
+        offer(OverflowPolicy.BLOCK, 1, price);
+        offer(OverflowPolicy.BLOCK, 2, price);
     }
+    offer(OverflowPolicy.BLOCK, 1, 102);
+
+    batcher.warmUps().add(1, WarmUp.of(0, List.of()), batches.getFirst().header().sequence());
+    batcher.flush(0);
+
+    assertThat(sent).endsWith("0 [1#3@102x10]", "0 [1#0@0x0, 1#0@101x10, 1#0@102x10]");
+}
 
     @Test
     void aBarIsNeverSplitBetweenBatchesOrShed() {

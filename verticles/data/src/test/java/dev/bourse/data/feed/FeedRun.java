@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.data.tick.LiveTick;
 import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.files.record.RejectionListener;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
@@ -152,7 +153,10 @@ public final class FeedRun {
         }
 
         @Override
-        public Result admit(LiveTick tick, Consumer<RecordVerdict> outcome) {
+public Result offer(int instrument, BarRecord bar) { return offer(instrument, 1, bar.time(), bar.close(), bar.volume(), 0); }
+
+@Override
+public Result admit(LiveTick tick, Consumer<RecordVerdict> outcome) {
             Result result = offer(tick);
             if (result == Result.ACCEPTED) {
                 outcome.accept(RecordVerdict.ACCEPTED);
