@@ -93,6 +93,14 @@ spec:
           annotations:
             summary: "{{ $value | humanizePercentage }} of records from {{ $labels.feed }} are being rejected"
             description: See the verdict label on bourse_feed_records_total for the reasons. Set data.rejects.file to capture the records.
+        - alert: BourseWarmUpsFailing
+          expr: sum by (namespace) (rate(bourse_data_warmup_failures_total[5m])) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "warm-ups from the history keep failing"
+            description: Corrections and imports are not reaching the live states. Check the history group and its disk.
         - alert: BourseFeedSilent
           expr: |-
             sum by (namespace) (rate(bourse_data_ticks_total[5m])) == 0

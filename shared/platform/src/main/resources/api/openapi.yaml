@@ -4249,8 +4249,8 @@ paths:
       x-worst-case: {harm: none, can: read the history}
       summary: Query the history with SQL
       description: >-
-        Accepts a single SELECT statement in DuckDB's dialect. The tables are ticks, quotes, splits, bars, signals, trades and books, each
-        with day and time columns in UTC. Filter by day, because queries have time, memory and row limits.
+        Accepts a single SELECT statement in DuckDB's dialect. The tables are ticks, quotes, splits, dividends, bars, daily_bars, signals,
+        trades and books, each with day and time columns in UTC. Filter by day, because queries have time, memory and row limits.
       requestBody:
         required: true
         content:
@@ -8438,7 +8438,7 @@ components:
               line: {type: integer, format: int64}
               reason: {type: string}
               detail: {type: string, description: Explains the reason}
-      examples: [{lines: 2, accepted: 2, repeated: 0, rejected: 0, lastSequence: 2, late: [], faults: []}]
+      examples: [{lines: 2, accepted: 2, corrected: 0, repeated: 0, rejected: 0, lastSequence: 2, late: [], faults: []}]
     LossConfirmation:
       type: object
       additionalProperties: false
