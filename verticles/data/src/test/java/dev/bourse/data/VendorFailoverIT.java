@@ -209,15 +209,15 @@ final class VendorFailoverIT {
             assertThat(post(other, plain.toString()).getInteger("accepted")).isEqualTo(100);
             assertThat(log.count()).isEqualTo(200);
 
-            // One of the processes forwards these lines. The owner of the instrument knows which trade is late.
+            // One of the processes forwards these lines. The owner of the instrument knows which quote is late.
             String mixed = """
                 {"timestamp":1700000009,"symbol":"S1","kind":"quote","bid":1,"ask":2}
-                {"timestamp":1699999999,"symbol":"S1","price":1,"size":1}
                 {"timestamp":1699999990,"symbol":"S1","price":1,"size":1}
+                {"timestamp":1700000008,"symbol":"S1","kind":"quote","bid":1,"ask":2}
                 """;
             assertThat(post(port, mixed).getJsonArray("late")).containsExactly(3);
             assertThat(post(other, mixed).getJsonArray("late")).containsExactly(3);
-            assertThat(log.count()).isEqualTo(208);
+            assertThat(log.count()).isEqualTo(210);
         }
     }
 
@@ -241,16 +241,14 @@ final class VendorFailoverIT {
 
             assertThat(post(other, bars.toString()).getInteger("accepted")).isEqualTo(3 * SYMBOLS);
             assertThat(post(port, bars.toString()).getInteger("repeated")).isEqualTo(3 * SYMBOLS);
-            assertThat(post(port, changed).getInteger("rejected")).isEqualTo(3 * SYMBOLS);
+            assertThat(post(port, changed).getInteger("corrected")).isEqualTo(3 * SYMBOLS);
             awaitSafe(survivor);
             killed.kill();
             TestNode.awaitShares(DataGroup.NAME, survivor);
 
             assertThat(post(port, bars.toString()).getInteger("repeated")).isEqualTo(3 * SYMBOLS);
-            assertThat(post(port, changed).getJsonArray("faults"))
-                    .hasSize(3 * SYMBOLS)
-                    .allMatch(fault -> fault.toString().contains("bar_changed"));
-            assertThat(log.count()).isEqualTo(4 * 3 * SYMBOLS);
+            assertThat(post(port, changed).getInteger("repeated")).isEqualTo(3 * SYMBOLS);
+assertThat(log.count()).isEqualTo(2 * 3 * SYMBOLS);
             await().until(() -> IntStream.range(0, 16)
                     .allMatch(partition ->
                             log.batches(partition).getLast().header().watermark() == start + 180_000));

@@ -31,19 +31,21 @@ class InstrumentStateTest {
     /** A Friday evening in New York, hours before the clock was set back. */
     private static final long FRIDAY = Instant.parse("2013-11-01T23:30:00Z").toEpochMilli();
 
-    @Property(tries = 150)
+    @Property(tries = 300)
     void everyRecordAndEveryBarMatchesTheReference(@ForAll long seed) {
         Random random = new Random(seed);
         StateRules rules = rules(random);
         InstrumentState state = state(rules);
-        ReferenceState reference = new ReferenceState(rules);
+        int version = random.nextInt(4, 6);
+state.useVersion(version);
+ReferenceState reference = new ReferenceState(rules, version);
         int number = 0;
         for (ReferenceState.Tick tick : ticks(random, rules)) {
             number++;
             TickOutcome outcome =
                     state.apply(1, tick.sequence(), tick.time(), tick.price(), tick.size(), TickFlags.TRADE);
             boolean applied = reference.apply(tick);
-            assertThat(outcome != TickOutcome.TOO_LATE)
+            assertThat(outcome != (version < 5 ? TickOutcome.TOO_LATE : TickOutcome.DEFERRED))
                     .as("tick %d %s", number, tick)
                     .isEqualTo(applied);
             if (applied) {
@@ -159,7 +161,8 @@ class InstrumentStateTest {
             price += random.nextInt(-20, 21);
             time += random.nextInt(10) == 0 ? random.nextLong(4_000_000) : random.nextLong(3_000);
             boolean late = random.nextInt(4) == 0;
-            long at = late ? time - random.nextLong(rules.latenessMillis() * 5 / 4 + 1) : time;
+            long delay = random.nextInt(8) == 0 ? 7_200_000 : rules.latenessMillis() * 5 / 4 + 1;
+long at = late ? time - random.nextLong(delay) : time;
             ticks.add(new ReferenceState.Tick(sequence, at, price, random.nextLong(1_000)));
         }
         return ticks;

@@ -33,12 +33,16 @@ final class ReferenceState {
 
     private Tick applied = new Tick(0, 0, 0, 0);
 
-    ReferenceState(StateRules rules) {
+private final int version;
+
+ReferenceState(StateRules rules, int version) {
+this.version = version;
         this.rules = rules;
     }
 
     boolean apply(Tick tick) {
-        if (!ticks.isEmpty() && tick.time() < newest().time() - rules.latenessMillis()) {
+        boolean overdue = !ticks.isEmpty() && tick.time() < newest().time() - rules.latenessMillis();
+if (overdue && (version < 5 || day(tick) < day(newest()))) {
             return false;
         }
         int place = ticks.size();
@@ -46,7 +50,7 @@ final class ReferenceState {
             place--;
         }
         ticks.add(place, tick);
-        applied = tick;
+        applied = overdue ? new Tick(tick.sequence(), newest().time(), tick.price(), tick.size()) : tick;
         return true;
     }
 
