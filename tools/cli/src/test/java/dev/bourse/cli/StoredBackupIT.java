@@ -15,7 +15,10 @@ import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.storage.BarStore;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.LegacyBars;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
@@ -115,13 +118,16 @@ class StoredBackupIT {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void itsArchiveIsReplayedWithTheSameOutputsAndItsHistoryIsRead(StoredRelease release) throws IOException {
+    void itsArchiveIsReplayedWithTheSameOutputsAndItsHistoryIsRead(StoredRelease release) throws IOException, SQLException {
         Path backup = unpack(release);
 
         assertThat(run(0, new VerifyCommand(), backup.toString())).contains(" is intact.");
+HistoryFolder history = new HistoryFolder(backup.resolve("history"));
+TradingCalendar calendar = TradingCalendar.of(TradingCalendar.CONTINUOUS);
+try (BarStore store = new BarStore(history, calendar, folder.resolve("work"), 1)) { new LegacyBars(history, store, calendar).convert(); }
         String query = "SELECT (SELECT count(*) FROM trades) > 0 AND (SELECT count(*) FROM bars) > 0 AS found";
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
-        new HistoryDatabase(new HistoryFolder(backup.resolve("history")))
+        new HistoryDatabase(history)
                 .query(
                         query,
                         new QueryLimits(Duration.ofMinutes(5), 256, 1, 10),

@@ -59,9 +59,29 @@ ReferenceState reference = new ReferenceState(rules, version);
             }
         }
         for (BarSize period : rules.bars().kept().keySet()) {
-            assertThat(bars(state, period)).as(period.toString()).isEqualTo(reference.bars(period));
+            TreeMap<Long, List<Long>> bars = new TreeMap<>(bars(state, period));
+// A bar that a late trade has created evicts nothing until the next bar opens.
+while (version >= 5 && bars.size() > rules.bars().kept().getOrDefault(period, 0)) { bars.pollFirstEntry(); }
+assertThat(bars).as(period.toString()).isEqualTo(reference.bars(period));
         }
     }
+
+@Property(tries = 30)
+void lateTradesGiveTheBarsOfSortedOnesAlthoughABarOutlastsTheKeptTrades(@ForAll long seed) {
+Random random = new Random(seed);
+InstrumentState state = state(StateRules.DEFAULT);
+ReferenceState reference = new ReferenceState(StateRules.DEFAULT, 5);
+long step = 500_000 / StateRules.DEFAULT.ticks();
+for (long number = 1; number * step < 3_000_000; number++) {
+long delay = random.nextBoolean() ? 0 : random.nextLong(480_000);
+ReferenceState.Tick tick = new ReferenceState.Tick(number, FRIDAY + number * step - delay, random.nextInt(1, 1_000), 1);
+apply(state, tick);
+reference.apply(tick);
+}
+for (BarSize period : StateRules.DEFAULT.bars().kept().keySet()) {
+assertThat(bars(state, period)).as(period.toString()).isEqualTo(reference.bars(period));
+}
+}
 
     @Property(tries = 60)
     void aRestoredStateBehavesLikeTheOriginal(@ForAll long seed) {

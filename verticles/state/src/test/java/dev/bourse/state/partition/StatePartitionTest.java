@@ -93,19 +93,20 @@ class StatePartitionTest {
                         new Tick(0, 3, START - 5_001, 98, 1),
                         new Tick(0, 3, START, 97, 1),
                         new Tick(0, 6, START, 100, -1),
-                        new Tick(9, 1, START, 100, 1)),
+                        new Tick(0, 7, START - 86_400_000, 96, 1),
+new Tick(9, 1, START, 100, 1)),
                 1));
         TickCounts counts = partition.counts();
         assertThat(List.of(
                         counts.of(TickOutcome.APPLIED),
                         counts.of(TickOutcome.CORRECTED),
-                        counts.of(TickOutcome.TOO_LATE),
+                        counts.of(TickOutcome.DEFERRED),
                         counts.of(TickOutcome.DUPLICATE),
                         counts.of(TickOutcome.INVALID),
                         counts.unknown(),
                         counts.missing()))
-                .containsExactly(1L, 1L, 1L, 1L, 1L, 1L, 2L);
-        assertThat(applied.instruments()).containsExactly(0, 0);
+                .containsExactly(1L, 2L, 1L, 1L, 1L, 1L, 2L);
+        assertThat(applied.instruments()).containsExactly(0, 0, 0);
     }
 
     @Test
@@ -141,7 +142,8 @@ class StatePartitionTest {
     @Test
     void aTickAllocatesNothingOnceTheRingsHaveGrown() {
         StatePartition partition = partition(1);
-        List<Tick> ticks = ticks(60_000, 1);
+        // A trade beyond the lateness may rewrite closed bars, which allocates.
+List<Tick> ticks = ticks(60_000, 1, 5_000);
         long[] record = new long[partition.layout().stride()];
         apply(partition, ticks.subList(0, 50_000), record);
         com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -205,7 +207,9 @@ class StatePartitionTest {
         return new Instrument(id, "S" + id, 2, 0, 1, 1, 0);
     }
 
-    private static List<Tick> ticks(int count, int instruments) {
+    private static List<Tick> ticks(int count, int instruments) { return ticks(count, instruments, 7_000); }
+
+private static List<Tick> ticks(int count, int instruments, int maxDelay) {
         Random random = new Random(42);
         long[] sequences = new long[instruments];
         long[] prices = new long[instruments];
@@ -216,7 +220,7 @@ class StatePartitionTest {
             int instrument = random.nextInt(instruments);
             time += random.nextInt(200);
             prices[instrument] = Math.max(1, prices[instrument] + random.nextInt(-5, 6));
-            long late = random.nextInt(20) == 0 ? random.nextInt(7_000) : 0;
+            long late = random.nextInt(20) == 0 ? random.nextInt(maxDelay) : 0;
             ticks.add(new Tick(
                     instrument, ++sequences[instrument], time - late, prices[instrument], 1 + random.nextInt(500)));
         }
