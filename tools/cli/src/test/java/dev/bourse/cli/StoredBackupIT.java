@@ -118,13 +118,16 @@ class StoredBackupIT {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void itsArchiveIsReplayedWithTheSameOutputsAndItsHistoryIsRead(StoredRelease release) throws IOException, SQLException {
+    void itsArchiveIsReplayedWithTheSameOutputsAndItsHistoryIsRead(StoredRelease release)
+            throws IOException, SQLException {
         Path backup = unpack(release);
 
         assertThat(run(0, new VerifyCommand(), backup.toString())).contains(" is intact.");
-HistoryFolder history = new HistoryFolder(backup.resolve("history"));
-TradingCalendar calendar = TradingCalendar.of(TradingCalendar.CONTINUOUS);
-try (BarStore store = new BarStore(history, calendar, folder.resolve("work"), 1)) { new LegacyBars(history, store, calendar).convert(); }
+        HistoryFolder history = new HistoryFolder(backup.resolve("history"));
+        TradingCalendar calendar = TradingCalendar.of(TradingCalendar.CONTINUOUS);
+        try (BarStore store = new BarStore(history, calendar, folder.resolve("work"), 1)) {
+            new LegacyBars(history, store, calendar).convert();
+        }
         String query = "SELECT (SELECT count(*) FROM trades) > 0 AND (SELECT count(*) FROM bars) > 0 AS found";
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
         new HistoryDatabase(history)

@@ -248,7 +248,7 @@ final class VendorFailoverIT {
 
             assertThat(post(port, bars.toString()).getInteger("repeated")).isEqualTo(3 * SYMBOLS);
             assertThat(post(port, changed).getInteger("repeated")).isEqualTo(3 * SYMBOLS);
-assertThat(log.count()).isEqualTo(2 * 3 * SYMBOLS);
+            assertThat(log.count()).isEqualTo(2 * 3 * SYMBOLS);
             await().until(() -> IntStream.range(0, 16)
                     .allMatch(partition ->
                             log.batches(partition).getLast().header().watermark() == start + 180_000));

@@ -43,42 +43,60 @@ class BatchCodecTest {
         }
     }
 
-@Property(tries = 200)
-void barsAndWarmUpsStayWithTheirEntries(@ForAll long seed) {
-Random random = new Random(seed);
-List<BarRecord> records = records(random);
-TickBatchBuilder builder = new TickBatchBuilder(1_000);
-for (BarRecord record : records) {
-builder.add(1, 1, 1, 1, 1, TickFlags.TRADE, 0);
-builder.add(1, 2, record.time(), 0, 0, 0, 0);
-builder.attach(record);
-}
-builder.add(1, 0, 0, 0, 0, 0, 0);
-builder.attach(WarmUp.of(seed, records));
+    @Property(tries = 200)
+    void barsAndWarmUpsStayWithTheirEntries(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<BarRecord> records = records(random);
+        TickBatchBuilder builder = new TickBatchBuilder(1_000);
+        for (BarRecord record : records) {
+            builder.add(1, 1, 1, 1, 1, TickFlags.TRADE, 0);
+            builder.add(1, 2, record.time(), 0, 0, 0, 0);
+            builder.attach(record);
+        }
+        builder.add(1, 0, 0, 0, 0, 0, 0);
+        builder.attach(WarmUp.of(seed, records));
 
-TickBatch decoded = (TickBatch) BatchCodec.decode(ByteBuffer.wrap(BatchCodec.encode(builder.build(HEADER))));
+        TickBatch decoded = (TickBatch) BatchCodec.decode(ByteBuffer.wrap(BatchCodec.encode(builder.build(HEADER))));
 
-for (int index = 0; index < records.size(); index++) {
-assertThat(decoded.payload(2 * index)).isNull();
-assertThat(decoded.payload(2 * index + 1)).isEqualTo(records.get(index));
-}
-assertThat(decoded.payload(decoded.size() - 1)).isInstanceOfSatisfying(WarmUp.class, warmUp -> {
-assertThat(warmUp.revision()).isEqualTo(seed);
-assertThat(warmUp.records()).isEqualTo(records);
-});
-}
+        for (int index = 0; index < records.size(); index++) {
+            assertThat(decoded.payload(2 * index)).isNull();
+            assertThat(decoded.payload(2 * index + 1)).isEqualTo(records.get(index));
+        }
+        assertThat(decoded.payload(decoded.size() - 1)).isInstanceOfSatisfying(WarmUp.class, warmUp -> {
+            assertThat(warmUp.revision()).isEqualTo(seed);
+            assertThat(warmUp.records()).isEqualTo(records);
+        });
+    }
 
-/** One value changes from record to record, so some columns are constant, or start out that way. */
-private static List<BarRecord> records(Random random) {
-List<BarRecord> records = new ArrayList<>();
-long[] row = random.longs(BarColumns.WIDTH).toArray();
-for (int left = random.nextInt(70); left > 0; left--) {
-row[random.nextInt(row.length)] = random.nextLong() >> random.nextInt(Long.SIZE);
-BarRecord.Kind[] kinds = BarRecord.Kind.values();
-records.add(new BarRecord(kinds[Math.floorMod(row[0], kinds.length)], (int) row[1], row[2], row[3], (int) row[4], row[5], row[6], row[7], row[8], (int) row[9], row[10], row[11], row[12], (int) row[13], row[14], row[15], (int) row[16], row[17]));
-}
-return records;
-}
+    /** One value changes from record to record, so some columns are constant, or start out that way. */
+    private static List<BarRecord> records(Random random) {
+        List<BarRecord> records = new ArrayList<>();
+        long[] row = random.longs(BarColumns.WIDTH).toArray();
+        for (int left = random.nextInt(70); left > 0; left--) {
+            row[random.nextInt(row.length)] = random.nextLong() >> random.nextInt(Long.SIZE);
+            BarRecord.Kind[] kinds = BarRecord.Kind.values();
+            records.add(new BarRecord(
+                    kinds[Math.floorMod(row[0], kinds.length)],
+                    (int) row[1],
+                    row[2],
+                    row[3],
+                    (int) row[4],
+                    row[5],
+                    row[6],
+                    row[7],
+                    row[8],
+                    (int) row[9],
+                    row[10],
+                    row[11],
+                    row[12],
+                    (int) row[13],
+                    row[14],
+                    row[15],
+                    (int) row[16],
+                    row[17]));
+        }
+        return records;
+    }
 
     @Property
     void missingBytesAreRejected(@ForAll long seed) {

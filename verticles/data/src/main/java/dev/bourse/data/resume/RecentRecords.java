@@ -172,7 +172,8 @@ public final class RecentRecords {
             }
             if (intraday
                     && !record.has(BarRecord.DELETED)
-                    && (trades.containsBetween(record.start(), record.end()) || (record.start() <= latestBar && record.time() > latestBar)
+                    && (trades.containsBetween(record.start(), record.end())
+                            || (record.start() <= latestBar && record.time() > latestBar)
                             || (barMillis > 0
                                     && record.end() - record.start() != barMillis
                                     && bars.containsBetween(record.start(), record.end() + barMillis - 1_000)))) {

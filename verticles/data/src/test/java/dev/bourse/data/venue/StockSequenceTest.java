@@ -91,8 +91,9 @@ class StockSequenceTest {
 
         assertThat(passed)
                 .filteredOn(tick -> TickFlags.countsVolume(tick.flags()))
-                .extracting(tick -> tick.record() == null ? tick.size() : tick.record().volume())
-.containsExactly(1L, 2L, 101L, 102L, 3L);
+                .extracting(tick ->
+                        tick.record() == null ? tick.size() : tick.record().volume())
+                .containsExactly(1L, 2L, 101L, 102L, 3L);
     }
 
     @Test

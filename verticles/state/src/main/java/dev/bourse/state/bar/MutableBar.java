@@ -74,9 +74,9 @@ final class MutableBar extends Ohlc {
             clear();
             add(all);
         } else if (all.closeTime == trade.time() && (trade.flags() & TickFlags.CORRECTION) == 0) {
-// The known trades are the latest ones, so they still determine the close.
-close = all.close;
-}
+            // The known trades are the latest ones, so they still determine the close.
+            close = all.close;
+        }
     }
 
     private void count(long price, long size, int flags) {

@@ -51,11 +51,14 @@ final class TimeBars extends BarSeries {
         if (time < start || time >= intervals.end() || start * 1_000 < keptFrom()) {
             return;
         }
-if ((trade.flags() & TickFlags.CORRECTION) == 0 && !isClosedAt(time) && !open.isEmpty() && intervals.end() > open.getLast().start - latenessMillis) {
-// Trades within the lateness can still reach this bar, so it must be open.
-add(time, trade.price(), trade.size(), trade.flags());
-return;
-}
+        if ((trade.flags() & TickFlags.CORRECTION) == 0
+                && !isClosedAt(time)
+                && !open.isEmpty()
+                && intervals.end() > open.getLast().start - latenessMillis) {
+            // Trades within the lateness can still reach this bar, so it must be open.
+            add(time, trade.price(), trade.size(), trade.flags());
+            return;
+        }
         List<MutableBar> bars = unpack();
         int index = (int) bars.stream().filter(bar -> bar.start < start).count();
         if (index == bars.size() || bars.get(index).start != start) {

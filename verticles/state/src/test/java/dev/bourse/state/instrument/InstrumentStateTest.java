@@ -37,8 +37,8 @@ class InstrumentStateTest {
         StateRules rules = rules(random);
         InstrumentState state = state(rules);
         int version = random.nextInt(4, 6);
-state.useVersion(version);
-ReferenceState reference = new ReferenceState(rules, version);
+        state.useVersion(version);
+        ReferenceState reference = new ReferenceState(rules, version);
         int number = 0;
         for (ReferenceState.Tick tick : ticks(random, rules)) {
             number++;
@@ -60,28 +60,31 @@ ReferenceState reference = new ReferenceState(rules, version);
         }
         for (BarSize period : rules.bars().kept().keySet()) {
             TreeMap<Long, List<Long>> bars = new TreeMap<>(bars(state, period));
-// A bar that a late trade has created evicts nothing until the next bar opens.
-while (version >= 5 && bars.size() > rules.bars().kept().getOrDefault(period, 0)) { bars.pollFirstEntry(); }
-assertThat(bars).as(period.toString()).isEqualTo(reference.bars(period));
+            // A bar that a late trade has created evicts nothing until the next bar opens.
+            while (version >= 5 && bars.size() > rules.bars().kept().getOrDefault(period, 0)) {
+                bars.pollFirstEntry();
+            }
+            assertThat(bars).as(period.toString()).isEqualTo(reference.bars(period));
         }
     }
 
-@Property(tries = 30)
-void lateTradesGiveTheBarsOfSortedOnesAlthoughABarOutlastsTheKeptTrades(@ForAll long seed) {
-Random random = new Random(seed);
-InstrumentState state = state(StateRules.DEFAULT);
-ReferenceState reference = new ReferenceState(StateRules.DEFAULT, 5);
-long step = 500_000 / StateRules.DEFAULT.ticks();
-for (long number = 1; number * step < 3_000_000; number++) {
-long delay = random.nextBoolean() ? 0 : random.nextLong(480_000);
-ReferenceState.Tick tick = new ReferenceState.Tick(number, FRIDAY + number * step - delay, random.nextInt(1, 1_000), 1);
-apply(state, tick);
-reference.apply(tick);
-}
-for (BarSize period : StateRules.DEFAULT.bars().kept().keySet()) {
-assertThat(bars(state, period)).as(period.toString()).isEqualTo(reference.bars(period));
-}
-}
+    @Property(tries = 30)
+    void lateTradesGiveTheBarsOfSortedOnesAlthoughABarOutlastsTheKeptTrades(@ForAll long seed) {
+        Random random = new Random(seed);
+        InstrumentState state = state(StateRules.DEFAULT);
+        ReferenceState reference = new ReferenceState(StateRules.DEFAULT, 5);
+        long step = 500_000 / StateRules.DEFAULT.ticks();
+        for (long number = 1; number * step < 3_000_000; number++) {
+            long delay = random.nextBoolean() ? 0 : random.nextLong(480_000);
+            ReferenceState.Tick tick =
+                    new ReferenceState.Tick(number, FRIDAY + number * step - delay, random.nextInt(1, 1_000), 1);
+            apply(state, tick);
+            reference.apply(tick);
+        }
+        for (BarSize period : StateRules.DEFAULT.bars().kept().keySet()) {
+            assertThat(bars(state, period)).as(period.toString()).isEqualTo(reference.bars(period));
+        }
+    }
 
     @Property(tries = 60)
     void aRestoredStateBehavesLikeTheOriginal(@ForAll long seed) {
@@ -182,7 +185,7 @@ assertThat(bars(state, period)).as(period.toString()).isEqualTo(reference.bars(p
             time += random.nextInt(10) == 0 ? random.nextLong(4_000_000) : random.nextLong(3_000);
             boolean late = random.nextInt(4) == 0;
             long delay = random.nextInt(8) == 0 ? 7_200_000 : rules.latenessMillis() * 5 / 4 + 1;
-long at = late ? time - random.nextLong(delay) : time;
+            long at = late ? time - random.nextLong(delay) : time;
             ticks.add(new ReferenceState.Tick(sequence, at, price, random.nextLong(1_000)));
         }
         return ticks;

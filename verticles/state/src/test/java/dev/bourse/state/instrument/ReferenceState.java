@@ -33,16 +33,16 @@ final class ReferenceState {
 
     private Tick applied = new Tick(0, 0, 0, 0);
 
-private final int version;
+    private final int version;
 
-ReferenceState(StateRules rules, int version) {
-this.version = version;
+    ReferenceState(StateRules rules, int version) {
+        this.version = version;
         this.rules = rules;
     }
 
     boolean apply(Tick tick) {
         boolean overdue = !ticks.isEmpty() && tick.time() < newest().time() - rules.latenessMillis();
-if (overdue && (version < 5 || day(tick) < day(newest()))) {
+        if (overdue && (version < 5 || day(tick) < day(newest()))) {
             return false;
         }
         int place = ticks.size();

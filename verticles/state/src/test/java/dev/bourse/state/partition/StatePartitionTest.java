@@ -94,7 +94,7 @@ class StatePartitionTest {
                         new Tick(0, 3, START, 97, 1),
                         new Tick(0, 6, START, 100, -1),
                         new Tick(0, 7, START - 86_400_000, 96, 1),
-new Tick(9, 1, START, 100, 1)),
+                        new Tick(9, 1, START, 100, 1)),
                 1));
         TickCounts counts = partition.counts();
         assertThat(List.of(
@@ -143,7 +143,7 @@ new Tick(9, 1, START, 100, 1)),
     void aTickAllocatesNothingOnceTheRingsHaveGrown() {
         StatePartition partition = partition(1);
         // A trade beyond the lateness may rewrite closed bars, which allocates.
-List<Tick> ticks = ticks(60_000, 1, 5_000);
+        List<Tick> ticks = ticks(60_000, 1, 5_000);
         long[] record = new long[partition.layout().stride()];
         apply(partition, ticks.subList(0, 50_000), record);
         com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -207,9 +207,11 @@ List<Tick> ticks = ticks(60_000, 1, 5_000);
         return new Instrument(id, "S" + id, 2, 0, 1, 1, 0);
     }
 
-    private static List<Tick> ticks(int count, int instruments) { return ticks(count, instruments, 7_000); }
+    private static List<Tick> ticks(int count, int instruments) {
+        return ticks(count, instruments, 7_000);
+    }
 
-private static List<Tick> ticks(int count, int instruments, int maxDelay) {
+    private static List<Tick> ticks(int count, int instruments, int maxDelay) {
         Random random = new Random(42);
         long[] sequences = new long[instruments];
         long[] prices = new long[instruments];
