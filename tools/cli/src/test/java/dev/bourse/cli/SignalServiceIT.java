@@ -48,8 +48,7 @@ class SignalServiceIT {
         start(run.replace("./bourse run", "").strip().split(" "));
         shell(steps.get(3));
         await().pollInterval(Polling.SLOW)
-                .untilAsserted(() ->
-                        assertThat(shell("./bourse engine list")).containsPattern("(?i)breakout.*(running|warming)"));
+                .untilAsserted(() -> assertThat(shell("./bourse engine list")).containsPattern("breakout.*running"));
         String send = steps.get(4).replace("time.sleep(0.5)", "");
 
         assertThat(shell(send).lines()).hasSize(30).allMatch(line -> line.endsWith("2 accepted, 0 repeated"));

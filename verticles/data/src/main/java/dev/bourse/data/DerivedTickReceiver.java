@@ -85,6 +85,8 @@ final class DerivedTickReceiver {
         if (time <= accepted.getOrDefault(mark, Long.MIN_VALUE)) {
             return true;
         }
+        // A derived topic has no warm-up to wait for.
+        batcher.warmUps().release(instrument);
         boolean offered = batcher.offer(
                 OverflowPolicy.BLOCK,
                 instrument,

@@ -199,7 +199,8 @@ final class LiveFeedsIT {
         assertThat(new JsonObject(first.body())).isEqualTo(new JsonObject("""
             {"lines":6,"accepted":2,"corrected":0,"repeated":0,"rejected":3,"lastSequence":4,"late":[],"faults":[
              {"line":2,"reason":"price_range",
-              "detail":"a price is too large, an amount is not positive, or a bar's open or close is outside its range"},
+              "detail":
+              "a price is too large, an amount is not positive, or a bar's open or close is outside its range"},
              {"line":3,"reason":"unknown_symbol","detail":"no instrument has this symbol, and the feed cannot add it"},
              {"line":6,"reason":"truncated","detail":"the line ends before its JSON object does"}]}
             """));
