@@ -56,7 +56,7 @@ final class BarRows implements AutoCloseable {
      */
     BarRows(ReadHints hints, Consumer<FileTick> sink, BiConsumer<FileTick, RecordVerdict> repeated) {
         this.hours = new RegularHours(hints.calendar());
-        this.spacing = new BarSpacing(hints, hours);
+        this.spacing = new BarSpacing(hints);
         this.dailyRows = new DailyRows(hours, hints.calendar().zone());
         this.sink = sink;
         this.repeated = repeated;

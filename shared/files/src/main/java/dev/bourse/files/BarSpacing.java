@@ -3,7 +3,6 @@ package dev.bourse.files;
 import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.layout.ReadHints;
 import dev.bourse.market.bar.BarSize;
-import dev.bourse.market.bar.RegularHours;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds when the bars of files begin and end. A row has one time only, so the length comes from the steps between the
@@ -37,8 +37,7 @@ final class BarSpacing {
     private static final int MIN_REPEATS = 4;
 
     private final ReadHints hints;
-private final RegularHours hours;
-private final Map<LocalDate, Long> openings = new HashMap<>();
+
 
 /** The keys of daily bars among intraday ones are inverted, here and in the following maps. */
     private final Map<Integer, TreeMap<Long, Long>> stepsOfFiles = new HashMap<>();
@@ -46,6 +45,13 @@ private final Map<LocalDate, Long> openings = new HashMap<>();
     private final Map<Integer, SymbolSteps> symbols = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private long notedLength = -1;
+
+/** The bars of a date are consecutive, and usually share their time. */
+private @Nullable DateStamp lastStamp;
+
+private BarTime lastTime = new BarTime(0, 0, 0, true, false);
+
+private record DateStamp(long epochDay, long length, boolean dayBefore, boolean fridays) {}
 
     /**
      * The time of a bar.
@@ -86,8 +92,7 @@ private boolean sharesTimes;
         }
     }
 
-    BarSpacing(ReadHints hints, RegularHours hours) {
-this.hours = hours;
+    BarSpacing(ReadHints hints) {
         this.hints = hints;
     }
 
@@ -180,16 +185,23 @@ length = daily ? Math.max(DAY, found) : length;
         note(length);
         boolean byEnd = hints.barTime().orElse(ReadHints.BarStamp.START) == ReadHints.BarStamp.END;
         if (length >= DAY && length % DAY == 0) {
-            return ofDates(own, local, length, byEnd);
+            boolean fridays = own.weekdays.contains(DayOfWeek.FRIDAY) && !own.weekdays.contains(DayOfWeek.MONDAY);
+DateStamp stamp = new DateStamp(Math.floorDiv(local, DAY), length, own.beginsTheDayBefore(), fridays);
+if (!stamp.equals(lastStamp)) {
+lastStamp = stamp;
+lastTime = ofDates(stamp, byEnd);
+}
+return lastTime;
         }
         long millis = Math.max(1, length / FileTick.MILLI);
         long start = FileTick.MILLI * (byEnd ? Math.max(0, Math.ceilDiv(bar.nanos, FileTick.MILLI) - millis) : bar.millis());
         return new BarTime(start, start, start + millis * FileTick.MILLI, false, byEnd);
     }
 
-    private BarTime ofDates(SymbolSteps own, long local, long length, boolean statedEnd) {
-        LocalDate date = dateOf(local);
-        if (hints.zone().isEmpty() && !statedEnd && own.beginsTheDayBefore()) {
+    private BarTime ofDates(DateStamp stamp, boolean statedEnd) {
+        LocalDate date = LocalDate.ofEpochDay(stamp.epochDay);
+long length = stamp.length;
+        if (hints.zone().isEmpty() && !statedEnd && stamp.dayBefore) {
             notes.add("bars that begin late on Sunday to Thursday belong to the next date (--zone)");
             date = date.plusDays(1);
         }
@@ -197,8 +209,7 @@ length = daily ? Math.max(DAY, found) : length;
         boolean seemsEnd = ofMonths
                 ? date.getDayOfMonth() > date.lengthOfMonth() - 5
                 : length == 7 * DAY
-                        && own.weekdays.contains(DayOfWeek.FRIDAY)
-                        && !own.weekdays.contains(DayOfWeek.MONDAY);
+&& stamp.fridays;
         boolean byEnd = statedEnd || (seemsEnd && hints.barTime().isEmpty());
         if (byEnd && !statedEnd) {
             notes.add("the date of a week or month is its last day (--bar-time)");
@@ -209,9 +220,11 @@ length = daily ? Math.max(DAY, found) : length;
             first = (ofMonths ? date.withDayOfMonth(1).plusMonths(1) : date.plusDays(1)).minus(period);
         }
         long start = startOf(first);
-long opening = openings.computeIfAbsent(first, _ -> nanosOf(BarSize.SESSION.interval(hints.calendar(), Instant.EPOCH.plusNanos(start)).start()));
+        Instant opening = BarSize.SESSION
+                .interval(hints.calendar(), Instant.EPOCH.plusNanos(start))
+                .start();
         long end = startOf(byEnd ? date.plusDays(1) : date.plus(period));
-        return new BarTime(start, Math.max(start, opening), end, true, byEnd);
+        return new BarTime(start, Math.max(start, nanosOf(opening)), end, true, byEnd);
     }
 
     /**
@@ -224,7 +237,7 @@ long opening = openings.computeIfAbsent(first, _ -> nanosOf(BarSize.SESSION.inte
     }
 
     private long startOf(LocalDate date) {
-        return Math.max(0, hours.named(date.toEpochDay() * (DAY / FileTick.MILLI)).start() * FileTick.MILLI);
+        return Math.max(0, nanosOf(hints.calendar().bounds(date).start()));
     }
 
     private static long nanosOf(Instant time) {

@@ -70,7 +70,7 @@ final class InventedFilesTest {
     }
 
     @Test
-    void dailyPricesInTheOrderOfTheirSymbolsBecomeTwoTicksAtTheEndOfEachDay() throws IOException {
+    void dailyPricesInTheOrderOfTheirSymbolsBecomeABarAtTheEndOfEachDay() throws IOException {
         Path file = Files.writeString(folder.resolve("daily.csv"), """
                 symbol,date,open,close
                 ACME,2025-03-07,21.4,21.75

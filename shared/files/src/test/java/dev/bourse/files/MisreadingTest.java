@@ -109,9 +109,9 @@ final class MisreadingTest {
                 "ABC_1.csv      |" + TRADES + "| ABC_2.csv      | time,price,size/@3,7,1/@4,7,1 | ''           | 4",
                 "ABC_1.csv      |" + TRADES + "| ABC_2.csv      | time,price,size/@2,7,1        | --symbol ABC | 3",
                 "ABC/part-0.csv |" + TRADES + "| ABC/part-1.csv | time,price,size/@2,7,1        | ''           | 3",
-                "ABC_1.csv      |" + BARS + "  | ABC_2.csv      | time,open,close/@0,5,6/@5,5,6 | ''           | 12",
+                "ABC_1.csv      |" + BARS + "  | ABC_2.csv      | time,open,close/@0,5,6/@5,5,6 | ''           | 8",
                 "ABC_trades.csv |" + TRADES + "| ABC_quotes.csv | time,bid,ask/@2,4,7           | ''           | 4",
-                "ABC_1.csv      |" + BARS + "  | ABC_2.csv      |" + BARS + "                   | ''           | 8"
+                "ABC_1.csv      |" + BARS + "  | ABC_2.csv      |" + BARS + "                   | ''           | 4"
             })
     void otherFilesOfOneSymbolAreJoined(
             String name, String first, String otherName, String second, String option, int ticks) throws IOException {

@@ -50,7 +50,7 @@ final List<BarRecord> records = new ArrayList<>();
         return reading;
     }
 
-    /** A bar with an open is shown as the path through its four prices. */
+    /** Shows a bar as its price path, without a high and low that only repeat the open and close. */
     private void add(Instrument instrument, FileTick tick) {
         String head = Instant.ofEpochMilli(tick.millis()) + " " + instrument.symbol() + " ";
         BarRecord bar = tick.bar;
@@ -59,8 +59,9 @@ final List<BarRecord> records = new ArrayList<>();
             if (!bar.kind().isBar()) {
                 return;
             }
+boolean hasWicks = bar.high() - bar.low() != Math.abs(bar.close() - bar.open());
             BarPrice.inOrder(bar.close() >= bar.open()).stream()
-                    .limit(tick.opening < tick.nanos ? 3 : 0)
+                    .limit(tick.opening < tick.nanos ? (hasWicks ? 3 : 1) : 0)
                     .forEach(part -> ticks.add(head + plain(part.of(bar), bar.priceDecimals()) + " 0"));
         }
         int flags = tick.flags;

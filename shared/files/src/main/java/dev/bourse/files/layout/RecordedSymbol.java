@@ -6,6 +6,7 @@ import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.Split;
+import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.TickFlags;
@@ -203,18 +204,39 @@ return verdict;
             }
             tick.set(index, price, priceDecimals);
         }
-        tick.price = close;
-        tick.priceDecimals = priceDecimals;
+        tick.bar = toRecord(tick, close, size);
+        return RecordVerdict.ACCEPTED;
+    }
+
+    /** Equals {@link BarRecord#of}, but needs no {@code BigDecimal} unless there is a VWAP. */
+    private BarRecord toRecord(FileTick tick, long close, long size) {
+        long[] values = tick.values;
+        int zeros = trailingZeros(close, priceDecimals);
+        for (int index = FileTick.OPEN; index <= FileTick.LOW; index++) {
+            zeros = trailingZeros(values[index], zeros);
+        }
+        int sizeZeros = trailingZeros(size, sizeDecimals);
+        long unit = Decimals.power(Math.min(zeros, Decimals.MAX_POWER));
+        BarRecord bar = new BarRecord(
+                (tick.flags & TickFlags.DAILY_BAR) == 0 ? BarRecord.Kind.INTRADAY : BarRecord.Kind.DAILY,
+                tick.flags & TickFlags.NO_VOLUME, tick.start / FileTick.MILLI, tick.millis() + 1,
+                priceDecimals - zeros, values[FileTick.OPEN] / unit, values[FileTick.HIGH] / unit, values[FileTick.LOW] / unit, close / unit,
+                sizeDecimals - sizeZeros, size / Decimals.power(Math.min(sizeZeros, Decimals.MAX_POWER)), 0, 0, 0, 0, values[FileTick.TRADES], 0, 0);
+        if (values[FileTick.VWAP] == 0) {
+            return bar;
+        }
         BigDecimal volume = BigDecimal.valueOf(size, sizeDecimals);
         BigDecimal turnover = tick.value(FileTick.VWAP).multiply(volume);
-        tick.bar = BarRecord.of(
-                (tick.flags & TickFlags.DAILY_BAR) == 0 ? BarRecord.Kind.INTRADAY : BarRecord.Kind.DAILY,
-                tick.start / FileTick.MILLI,
-                tick.millis() + 1,
-                tick.prices(),
-                new Bar.Totals(volume, BigDecimal.ZERO, BigDecimal.ZERO, turnover, tick.values[FileTick.TRADES]),
-                (tick.flags & TickFlags.NO_VOLUME) | (tick.values[FileTick.VWAP] == 0 ? 0 : BarRecord.HAS_TURNOVER));
-        return RecordVerdict.ACCEPTED;
+        Bar.Totals totals = new Bar.Totals(volume, BigDecimal.ZERO, BigDecimal.ZERO, turnover, bar.trades());
+        return BarRecord.of(bar.kind(), bar.start(), bar.end(), bar.prices(), totals, BarRecord.HAS_TURNOVER);
+    }
+
+    private static int trailingZeros(long units, int max) {
+        int zeros = 0;
+        for (long rest = units; zeros < max && rest % 10 == 0; rest /= 10) {
+            zeros++;
+        }
+        return zeros;
     }
 
     /** A tick as time, symbol, price and size. */
