@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the rows of bars until all files are read, and then stamps each bar with its last nanosecond, at which it
- * became known. Bars with the same time are sorted by symbol, so the order of the rows has no effect. Used by one thread.
+ * became known. Bars with the same time are sorted by symbol, so the order of the rows has no effect. Used by one
+ * thread.
  */
 final class BarRows implements AutoCloseable {
     /** A row's ids order its opening, bid, ask and bar. */
@@ -83,7 +84,8 @@ final class BarRows implements AutoCloseable {
         TickSorter.Merge merge = sorter.read(0);
         for (FileTick tick = new FileTick(); merge.next(tick); tick = new FileTick()) {
             // A line with columns for each ticker has several rows.
-            if (!others.isEmpty() && (others.getLast().origin != tick.origin || others.getLast().symbol != tick.symbol)) {
+            if (!others.isEmpty()
+                    && (others.getLast().origin != tick.origin || others.getLast().symbol != tick.symbol)) {
                 emitEvents(others);
             }
             if (TickFlags.closesBar(tick.flags)) {
@@ -167,14 +169,18 @@ final class BarRows implements AutoCloseable {
         if (TickFlags.kind(tick.flags) != TickFlags.SPLIT || !FileTick.isLargeSplit(tick.price, tick.size)) {
             return false;
         }
-        double move = StrictMath.log(previous.prices().close().doubleValue() / bar.prices().open().doubleValue());
+        double move = StrictMath.log(
+                previous.prices().close().doubleValue() / bar.prices().open().doubleValue());
         return Math.abs(move) < Math.abs(move - StrictMath.log((double) tick.price / (double) tick.size));
     }
 
     private static List<BigDecimal> values(FileTick bar, List<FileTick> others) {
         Bar.Prices prices = bar.prices();
-        Stream<BigDecimal> rest = Stream.concat(Stream.of(bar), others.stream().filter(tick -> TickFlags.isQuote(tick.flags)))
-                .flatMap(tick -> Stream.of(BigDecimal.valueOf(tick.price, tick.priceDecimals), BigDecimal.valueOf(tick.size, tick.sizeDecimals)));
+        Stream<BigDecimal> rest = Stream.concat(
+                        Stream.of(bar), others.stream().filter(tick -> TickFlags.isQuote(tick.flags)))
+                .flatMap(tick -> Stream.of(
+                        BigDecimal.valueOf(tick.price, tick.priceDecimals),
+                        BigDecimal.valueOf(tick.size, tick.sizeDecimals)));
         return Stream.concat(Stream.of(prices.open(), prices.high(), prices.low()), rest)
                 .map(BigDecimal::stripTrailingZeros)
                 .toList();

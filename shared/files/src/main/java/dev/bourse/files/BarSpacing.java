@@ -38,20 +38,20 @@ final class BarSpacing {
 
     private final ReadHints hints;
 
-
-/** The keys of daily bars among intraday ones are inverted, here and in the following maps. */
+    /** The keys of daily bars among intraday ones are inverted, here and in the following maps. */
     private final Map<Integer, TreeMap<Long, Long>> stepsOfFiles = new HashMap<>();
+
     private final Map<Integer, Long> lengthsOfFiles = new HashMap<>();
     private final Map<Integer, SymbolSteps> symbols = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private long notedLength = -1;
 
-/** The bars of a date are consecutive, and usually share their time. */
-private @Nullable DateStamp lastStamp;
+    /** The bars of a date are consecutive, and usually share their time. */
+    private @Nullable DateStamp lastStamp;
 
-private BarTime lastTime = new BarTime(0, 0, 0, true, false);
+    private BarTime lastTime = new BarTime(0, 0, 0, true, false);
 
-private record DateStamp(long epochDay, long length, boolean dayBefore, boolean fridays) {}
+    private record DateStamp(long epochDay, long length, boolean dayBefore, boolean fridays) {}
 
     /**
      * The time of a bar.
@@ -73,7 +73,7 @@ private record DateStamp(long epochDay, long length, boolean dayBefore, boolean 
         private long repeats;
         private long earliestOfDay = DAY;
         private boolean onlyMidnights = true;
-private boolean sharesTimes;
+        private boolean sharesTimes;
 
         /** The minimum length of this symbol's bars, regardless of the other symbols in its file. */
         long ownLength() {
@@ -171,7 +171,8 @@ private boolean sharesTimes;
     }
 
     /**
-     * The time of the bar in a row. A single bar counts as a daily bar if it is at midnight. Otherwise it lasts a millisecond.
+     * The time of the bar in a row. A single bar counts as a daily bar if it is at midnight. Otherwise it lasts a
+     * millisecond.
      */
     BarTime of(FileTick bar, boolean daily) {
         int file = key(RowLedger.file(bar.origin), daily);
@@ -181,35 +182,34 @@ private boolean sharesTimes;
         long length = hints.barLength()
                 .map(given -> given.nominalMillis() * FileTick.MILLI)
                 .orElse(found == 0 && local % DAY == 0 ? DAY : found);
-length = daily ? Math.max(DAY, found) : length;
+        length = daily ? Math.max(DAY, found) : length;
         note(length);
         boolean byEnd = hints.barTime().orElse(ReadHints.BarStamp.START) == ReadHints.BarStamp.END;
         if (length >= DAY && length % DAY == 0) {
             boolean fridays = own.weekdays.contains(DayOfWeek.FRIDAY) && !own.weekdays.contains(DayOfWeek.MONDAY);
-DateStamp stamp = new DateStamp(Math.floorDiv(local, DAY), length, own.beginsTheDayBefore(), fridays);
-if (!stamp.equals(lastStamp)) {
-lastStamp = stamp;
-lastTime = ofDates(stamp, byEnd);
-}
-return lastTime;
+            DateStamp stamp = new DateStamp(Math.floorDiv(local, DAY), length, own.beginsTheDayBefore(), fridays);
+            if (!stamp.equals(lastStamp)) {
+                lastStamp = stamp;
+                lastTime = ofDates(stamp, byEnd);
+            }
+            return lastTime;
         }
         long millis = Math.max(1, length / FileTick.MILLI);
-        long start = FileTick.MILLI * (byEnd ? Math.max(0, Math.ceilDiv(bar.nanos, FileTick.MILLI) - millis) : bar.millis());
+        long start =
+                FileTick.MILLI * (byEnd ? Math.max(0, Math.ceilDiv(bar.nanos, FileTick.MILLI) - millis) : bar.millis());
         return new BarTime(start, start, start + millis * FileTick.MILLI, false, byEnd);
     }
 
     private BarTime ofDates(DateStamp stamp, boolean statedEnd) {
         LocalDate date = LocalDate.ofEpochDay(stamp.epochDay);
-long length = stamp.length;
+        long length = stamp.length;
         if (hints.zone().isEmpty() && !statedEnd && stamp.dayBefore) {
             notes.add("bars that begin late on Sunday to Thursday belong to the next date (--zone)");
             date = date.plusDays(1);
         }
         boolean ofMonths = length % MONTH == 0;
-        boolean seemsEnd = ofMonths
-                ? date.getDayOfMonth() > date.lengthOfMonth() - 5
-                : length == 7 * DAY
-&& stamp.fridays;
+        boolean seemsEnd =
+                ofMonths ? date.getDayOfMonth() > date.lengthOfMonth() - 5 : length == 7 * DAY && stamp.fridays;
         boolean byEnd = statedEnd || (seemsEnd && hints.barTime().isEmpty());
         if (byEnd && !statedEnd) {
             notes.add("the date of a week or month is its last day (--bar-time)");

@@ -25,7 +25,7 @@ final class Reading implements ReadListener {
     /** Such as {@code 2025-03-04T10:00:05Z ABC 10.5 100 buy}. */
     final List<String> ticks = new ArrayList<>();
 
-final List<BarRecord> records = new ArrayList<>();
+    final List<BarRecord> records = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
     final List<String> rejects = new ArrayList<>();
 
@@ -59,7 +59,7 @@ final List<BarRecord> records = new ArrayList<>();
             if (!bar.kind().isBar()) {
                 return;
             }
-boolean hasWicks = bar.high() - bar.low() != Math.abs(bar.close() - bar.open());
+            boolean hasWicks = bar.high() - bar.low() != Math.abs(bar.close() - bar.open());
             BarPrice.inOrder(bar.close() >= bar.open()).stream()
                     .limit(tick.opening < tick.nanos ? (hasWicks ? 3 : 1) : 0)
                     .forEach(part -> ticks.add(head + plain(part.of(bar), bar.priceDecimals()) + " 0"));

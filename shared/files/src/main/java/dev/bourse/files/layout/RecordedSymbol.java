@@ -59,13 +59,13 @@ public final class RecordedSymbol {
 
     /** Records a tick, and may give it an id for sorting. */
     public void add(FileTick tick) {
-if (TickFlags.closesBar(tick.flags)) {
-for (int index = FileTick.OPEN; index <= FileTick.LOW; index++) {
-prices.add(tick.values[index], tick.decimals(index));
-}
-} else {
-place(tick);
-}
+        if (TickFlags.closesBar(tick.flags)) {
+            for (int index = FileTick.OPEN; index <= FileTick.LOW; index++) {
+                prices.add(tick.values[index], tick.decimals(index));
+            }
+        } else {
+            place(tick);
+        }
         hasTrades |= TickFlags.isTrade(tick.flags);
         if (isCancelById(tick)) {
             cancels.computeIfAbsent(tick.id, id -> new TreeMap<>()).put(tick.nanos, -1L);
@@ -173,19 +173,21 @@ place(tick);
         if (cancel != null && (isCancelById(tick) || cancel.getValue() == tick.nanos)) {
             return cancel.getValue() < 0 ? RecordVerdict.UNKNOWN_TRADE : RecordVerdict.BROKEN_TRADE;
         }
-tick.bar = null;
-if (TickFlags.kind(tick.flags) == TickFlags.DIVIDEND) {
-tick.bar = BarRecord.amount(BarRecord.Kind.DIVIDEND, tick.millis(), BigDecimal.valueOf(tick.price, tick.priceDecimals));
-} else if (TickFlags.kind(tick.flags) != TickFlags.SPLIT) {
+        tick.bar = null;
+        if (TickFlags.kind(tick.flags) == TickFlags.DIVIDEND) {
+            tick.bar = BarRecord.amount(
+                    BarRecord.Kind.DIVIDEND, tick.millis(), BigDecimal.valueOf(tick.price, tick.priceDecimals));
+        } else if (TickFlags.kind(tick.flags) != TickFlags.SPLIT) {
             long price = DecimalsChoice.convert(tick.price, tick.priceDecimals, priceDecimals);
             long size = DecimalsChoice.convert(tick.size, tick.sizeDecimals, sizeDecimals);
             if (Digits.isFault(price) || Digits.isFault(size)) {
                 return Digits.isFault(price) ? Digits.ofPrice(price) : Digits.ofSize(size);
             }
-RecordVerdict verdict = TickFlags.closesBar(tick.flags) ? convertBar(tick, price, size) : RecordVerdict.ACCEPTED;
-if (verdict != RecordVerdict.ACCEPTED) {
-return verdict;
-}
+            RecordVerdict verdict =
+                    TickFlags.closesBar(tick.flags) ? convertBar(tick, price, size) : RecordVerdict.ACCEPTED;
+            if (verdict != RecordVerdict.ACCEPTED) {
+                return verdict;
+            }
             tick.price = price;
             tick.priceDecimals = priceDecimals;
             tick.size = size;
@@ -219,9 +221,23 @@ return verdict;
         long unit = Decimals.power(Math.min(zeros, Decimals.MAX_POWER));
         BarRecord bar = new BarRecord(
                 (tick.flags & TickFlags.DAILY_BAR) == 0 ? BarRecord.Kind.INTRADAY : BarRecord.Kind.DAILY,
-                tick.flags & TickFlags.NO_VOLUME, tick.start / FileTick.MILLI, tick.millis() + 1,
-                priceDecimals - zeros, values[FileTick.OPEN] / unit, values[FileTick.HIGH] / unit, values[FileTick.LOW] / unit, close / unit,
-                sizeDecimals - sizeZeros, size / Decimals.power(Math.min(sizeZeros, Decimals.MAX_POWER)), 0, 0, 0, 0, values[FileTick.TRADES], 0, 0);
+                tick.flags & TickFlags.NO_VOLUME,
+                tick.start / FileTick.MILLI,
+                tick.millis() + 1,
+                priceDecimals - zeros,
+                values[FileTick.OPEN] / unit,
+                values[FileTick.HIGH] / unit,
+                values[FileTick.LOW] / unit,
+                close / unit,
+                sizeDecimals - sizeZeros,
+                size / Decimals.power(Math.min(sizeZeros, Decimals.MAX_POWER)),
+                0,
+                0,
+                0,
+                0,
+                values[FileTick.TRADES],
+                0,
+                0);
         if (values[FileTick.VWAP] == 0) {
             return bar;
         }
