@@ -1,13 +1,18 @@
 /* Columns that the tables of the account and of the console share. Their texts are exact, for CSV. */
 import { html } from 'lit';
 import type { NewOrder } from '../../../clients/typescript/src/bourse.ts';
+import { symbolLabel } from '../companies.ts';
 import { formatAmount, formatDecimal, formatQuantity } from '../format/number.ts';
 import { formatClock, formatDate } from '../format/time.ts';
 import type { Column } from '../kit/table.ts';
 import { marketTime } from '../market-time.ts';
 import { sideOf } from './order-text.ts';
 
-export const SYMBOL: Column<{ readonly symbol: string }> = { title: 'Symbol', text: (row) => row.symbol };
+export const SYMBOL: Column<{ readonly symbol: string }> = {
+  title: 'Symbol',
+  text: (row) => row.symbol,
+  cell: (row) => symbolLabel(row.symbol),
+};
 
 export const SIDE: Column<Pick<NewOrder, 'side' | 'sellShort'>> = {
   title: 'Side',

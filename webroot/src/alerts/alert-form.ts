@@ -4,6 +4,7 @@ import { ambiguityOf, readNumber } from '../account/entered-number.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { trading } from '../account/trading.ts';
 import { newClientId } from '../client-id.ts';
+import { symbolLabel } from '../companies.ts';
 import { text } from '../format/decimal.ts';
 import { fieldText, formatDecimal, withoutPadding } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
@@ -96,7 +97,7 @@ export async function openAlertForm(draft: AlertDraft): Promise<void> {
       </label>`;
   };
 
-  const closed = openDialog(`Alert for ${symbol}`, (close, update) => {
+  const closed = openDialog(`Alert for ${symbolLabel(symbol)}`, (close, update) => {
     redraw = update;
     const hint = `Triggers once when a trade reaches this price, ${whileWhat()}.`;
     return html`<form class="stack alert-form" @submit=${(event: Event) => submit(event, close)}>

@@ -1,5 +1,6 @@
 import { html, nothing, render } from 'lit';
 import { trading } from '../account/trading.ts';
+import { symbolLabel } from '../companies.ts';
 import { formatDecimal } from '../format/number.ts';
 import { formatRecent } from '../format/time.ts';
 import { icon, iconButton } from '../kit/controls.ts';
@@ -23,7 +24,7 @@ interface Row {
 const { session } = trading;
 
 const COLUMNS: readonly Column<Row>[] = [
-  { title: 'Symbol', text: (row) => symbolOf(row) ?? 'All' },
+  { title: 'Symbol', text: (row) => symbolLabel(symbolOf(row) ?? 'All') },
   {
     title: 'Condition',
     wrap: true,

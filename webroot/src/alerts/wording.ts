@@ -1,4 +1,5 @@
 /* Alerts and firings in words. */
+import { symbolLabel } from '../companies.ts';
 import { formatPrice } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
 import { reasonText } from '../signals/reason.ts';
@@ -34,21 +35,21 @@ export function missingText({ missing, symbol, engine }: AnyAlert): string | und
 
 /** Why the signal of a firing was given, or which instruments have entered a scan. */
 export function reasonOf({ signal, symbols }: Firing): string | undefined {
-  return signal === undefined ? symbols?.join(', ') : reasonText(signal.reason);
+  return signal === undefined ? symbols?.map(symbolLabel).join(', ') : reasonText(signal.reason);
 }
 
 /** Such as `ACME has risen to 105.02`. */
 export function firingText(firing: Firing): string {
-  const { symbol, direction, name, scan } = firing.alert;
+  const { symbol = '', direction, name, scan } = firing.alert;
   const { symbols } = firing;
   if (symbols !== undefined) {
     const more = symbols.length > NAMED ? ` and ${symbols.length - NAMED} more` : '';
-    return `New in ${name ?? scan}: ${symbols.slice(0, NAMED).join(', ')}${more}`;
+    return `New in ${name ?? scan}: ${symbols.slice(0, NAMED).map(symbolLabel).join(', ')}${more}`;
   }
   const price = firing.price && formatPrice(firing.price);
   return direction === undefined
-    ? `${symbol}${price ? ` at ${price}` : ''}: ${reasonOf(firing)}`
-    : `${symbol} has ${direction === 'rises' ? 'risen' : 'fallen'} to ${price}`;
+    ? `${symbolLabel(symbol)}${price ? ` at ${price}` : ''}: ${reasonOf(firing)}`
+    : `${symbolLabel(symbol)} has ${direction === 'rises' ? 'risen' : 'fallen'} to ${price}`;
 }
 
 /** How far the webhook has got. Undefined if the user had none. */

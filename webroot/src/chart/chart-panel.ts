@@ -7,6 +7,7 @@ import { editAlert } from '../alerts/alert-dialog.ts';
 import { withoutPadding } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 import type { BarChange } from '../frame/bars.ts';
+import { atLeast } from '../frame/period.ts';
 import type { Period, SignalPart } from '../frame/wire.ts';
 import { iconButton } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
@@ -19,7 +20,7 @@ import { markets } from '../market/markets.ts';
 import { statusOf } from '../market/market-panel.ts';
 import { decimalText } from '../market/scaled.ts';
 import { formatAddress, parseAddress } from '../shell/address.ts';
-import { configuration, showFeedStatus, summary } from '../shell/services.ts';
+import { barMinutes, configuration, isDaily, showFeedStatus, summary } from '../shell/services.ts';
 import { watchSignals } from '../signals/watch.ts';
 import type { Panel, Span, SpanMark } from '../workspace/panel.ts';
 import { CandleChart, type Point } from './candles.ts';
@@ -35,6 +36,7 @@ import { PriceCursor } from './price-cursor.ts';
 import { fittingPeriod } from './span.ts';
 import { comparisonTool, menuButton, periodsFor, periodTools, studyTool, styleTool, tool } from './toolbar.ts';
 
+const DEFAULTS: Choices = { period: '1m', studies: [], compared: [] };
 const ZOOM = 1.25;
 const BARS_BEFORE = 60;
 const NO_TICKS = 'Waiting for the first tick. Start your feed to see its most active instrument here.';
@@ -49,7 +51,9 @@ export function mount(panel: Panel): void {
 
 /** The candles of an instrument, with studies, signals, and the user's orders, fills, alerts and lines. */
 class ChartPanel {
-  private readonly choices: Value<Choices>;
+  /** The period follows the feed until the user chooses one. */
+  private readonly saved: Value<Partial<Choices>>;
+  private readonly choices = new Value(DEFAULTS);
   private readonly showsSignals: Value<boolean>;
   private readonly hiddenEngines: Value<readonly string[]>;
   private readonly chart: CandleChart;
@@ -81,14 +85,17 @@ class ChartPanel {
     }
   });
   private readonly choose: Choose = (change) => {
-    this.choices.set({ ...this.choices.value, ...change });
+    this.saved.set({ ...this.saved.value, ...change });
     if (change.period !== undefined && addressed === this.panel) {
       history.replaceState(null, '', formatAddress(parseAddress(location.hash).symbol ?? '', change.period));
     }
   };
 
   constructor(private readonly panel: Panel) {
-    this.choices = panel.setting<Choices>('choices', { period: '1m', studies: [], compared: [] });
+    this.saved = panel.setting<Partial<Choices>>('choices', {});
+    const resolve = (): void =>
+      this.choices.set({ ...DEFAULTS, period: atLeast(DEFAULTS.period, barMinutes.value), ...this.saved.value });
+    [this.saved, barMinutes].forEach((source) => source.watch(resolve, panel.closed));
     this.showsSignals = panel.setting('signals', false);
     this.hiddenEngines = panel.setting<readonly string[]>('hiddenEngines', []);
     this.chart = new CandleChart(panel.closed);
@@ -194,7 +201,7 @@ class ChartPanel {
   private startVisit(span: Span): void {
     const { period } = this.visit ?? this.choices.value;
     this.visit = { span, period, isShown: false };
-    this.choose({ period: fittingPeriod(span, marketTime()) });
+    this.choose({ period: atLeast(fittingPeriod(span, marketTime()), barMinutes.value) });
   }
 
   /** Loads older bars until the span has some before it, and then shows it. */
@@ -361,7 +368,10 @@ class ChartPanel {
       const [status, text] = market === undefined ? (['ready'] as const) : statusOf(market, undefined);
       this.panel.status(status, text);
     } else if (isLoaded || isUntraded) {
-      this.panel.status('empty', `No chart data for ${this.symbol} yet.`);
+      const { period } = this.choices.value;
+      const fitting = atLeast(period, barMinutes.value);
+      const hint = `The feed has no ${period} bars. Choose ${fitting} or longer.`;
+      this.panel.status('empty', fitting === period ? `No chart data for ${this.symbol} yet.` : hint);
     } else if (this.symbol === '' && summary.value !== undefined && summary.value.lastTick === undefined) {
       this.panel.status('empty', NO_TICKS);
     } else {
@@ -381,7 +391,9 @@ class ChartPanel {
     const back = html`<button type="button" class="pill" @click=${reveal}>Back to live</button>`;
     const { showsSignals } = this;
     // Only an exchange computes one-second bars by default.
-    const periods = this.periods.value.filter((period) => period !== '1s' || configuration.value.orderBooks);
+    const periods = (isDaily() ? PERIODS : this.periods.value).filter(
+      (period) => atLeast(period, Math.max(barMinutes.value, configuration.value.orderBooks ? 0 : 1)) === period,
+    );
     const pointed = chart.pointed.value ?? -1;
     render(
       html`<div class="toolbar chart-tools">

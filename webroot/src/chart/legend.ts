@@ -1,5 +1,6 @@
 import { html, nothing } from 'lit';
 import { ambiguityOf, readNumber } from '../account/entered-number.ts';
+import { symbolLabel } from '../companies.ts';
 import { text } from '../format/decimal.ts';
 import { fieldText, formatCompact, formatPlain, formatScaled } from '../format/number.ts';
 import { FIRST_INDICATOR, type BarTuple } from '../frame/wire.ts';
@@ -21,7 +22,7 @@ export function legend(content: Content, index: number, choices: Choices, choose
     ({ symbol, data }, index) =>
       html`<p>
         ${iconButton('close', `Remove ${symbol}`, () => choose({ compared: toggled(choices.compared, symbol) }))}
-        ${symbol}
+        ${symbolLabel(symbol)}
         <b class="chart-line-${colourOfComparison(index)}" title=${symbol}
           >${data.error ?? formatPlain(bar && closeAt(data, bar), data.decimals)}</b
         >

@@ -10,13 +10,13 @@ import {
   wayOf,
   withoutPadding,
 } from '../format/number.ts';
-import { formatMinute } from '../format/time.ts';
+import { formatMinute, formatTradingDate } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import { facts } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import { inTurn, poll } from '../kit/schedule.ts';
 import { fetchState, type InstrumentState } from '../rest.ts';
-import { companies, showFeedStatus } from '../shell/services.ts';
+import { companies, isDaily, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import './details.css';
 
@@ -53,6 +53,7 @@ export function mount(panel: Panel): void {
 
 function sections(state: InstrumentState): unknown {
   const { session = {}, quote = {}, index, signals = [] } = state;
+  const { start } = session;
   const company = companies.value.get(state.symbol);
   const exactly = (name: string, text: string | undefined): Fact => [name, text && formatPrice(text)];
   return [
@@ -67,7 +68,7 @@ function sections(state: InstrumentState): unknown {
       ['VWAP', session.vwap && fine(session.vwap, state)],
       ['Volume', session.volume && formatQuantity(session.volume)],
       ['Trades', session.trades ? formatPlain(session.trades, 0) : undefined],
-      ['Day start', session.start && formatMinute(session.start)],
+      [isDaily() ? 'Date' : 'Day start', start && (isDaily() ? formatTradingDate : formatMinute)(start)],
       ['Index', percent(index?.return)],
       ['vs. index', percent(index?.relative)],
     ]),

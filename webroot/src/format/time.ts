@@ -79,6 +79,11 @@ export function formatTradingDate(start: number): string {
   return formatDay(new Date(dateOf(start)).toISOString().slice(0, 10));
 }
 
+/** The trading date of a close, given the start of any trading date. A clock change may lie between the two. */
+export function formatClosingDate(time: number, dayStart: number): string {
+  return formatTradingDate(dayStart + Math.floor((time - dayStart - 60 * MINUTE) / DAY) * DAY);
+}
+
 /** The value of an input of the type `datetime-local`: `2026-11-21T14:05`. */
 export function fieldTime(time: number): string {
   return new Date(time + offsetAt(time)).toISOString().slice(0, 16);

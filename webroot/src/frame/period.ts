@@ -19,6 +19,16 @@ export function parsePeriod(text: string): Period | undefined {
   return largest === undefined ? text : `${millis / largest[1]}${largest[0]}`;
 }
 
+/** The minutes of a daily bar. */
+export const DAILY = 1_440;
+
+/** Returns the period, or that of the feed's bars if they are longer. */
+export function atLeast(period: Period, barMinutes: number): Period {
+  const millis = parseInt(period) * (CLOCK.get(period.replace(/\d+/, '')) ?? Infinity);
+  const ofFeed = { 60: '1h', [DAILY]: '1d' }[barMinutes] ?? `${barMinutes}m`;
+  return millis >= barMinutes * 60_000 ? period : ofFeed;
+}
+
 /** Returns whether bars have a time of day. Those of days, weeks and months have only a date. */
 export function isIntraday(period: Period): boolean {
   return !/(d|w|mo)$/.test(period);

@@ -138,7 +138,7 @@ export type SignalTuple = readonly [
   neutral?: true,
 ];
 
-/** The strongest signal of an event. The change is that of the price in five minutes, in basis points. */
+/** The strongest signal of an event. The change is that of the price in five minutes or one bar, in basis points. */
 export type EventTuple = readonly [
   signal: SignalTuple,
   change: number,
@@ -180,6 +180,8 @@ export interface Summary {
   readonly lastTick?: number;
   /** The start of that tick's date. */
   readonly dayStart: number;
+  /** The length of the feed's bars, or 0 for ticks. */
+  readonly barMinutes?: number;
   /** Changes when names, sectors or currencies change. */
   readonly companiesHash: number;
   readonly index?: { readonly level: number; readonly change: number };

@@ -1,5 +1,6 @@
 import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import { symbolLabel } from '../companies.ts';
 import { formatMinute, formatRecent } from '../format/time.ts';
 import { segments } from '../kit/controls.ts';
 import { holding, holdRows } from '../kit/hold.ts';
@@ -86,7 +87,7 @@ function row(item: NewsItem, panel: Panel): unknown {
   const clicked = ({ target }: Event): unknown => (target as Element).closest('a, button') ?? reveal();
   const button = (symbol: string): unknown =>
     html`<button type="button" aria-current=${symbol === panel.symbol.value} @click=${() => reveal(symbol)}>
-      ${symbol}
+      ${symbolLabel(symbol)}
     </button>`;
   return html`<li data-testid="news-item" @click=${clicked}>
     <div>

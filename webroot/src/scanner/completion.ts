@@ -1,4 +1,5 @@
 /* The names that the scan editor completes, with their definitions. */
+import { isDaily } from '../shell/services.ts';
 import { COLUMNS } from './scans.ts';
 
 export type Completion = readonly [text: string, definition: string];
@@ -25,10 +26,10 @@ const OTHER_NAMES: Readonly<Record<string, string>> = {
   last_side: '1 if a buyer initiated the latest trade, -1 if a seller did',
   ...Object.fromEntries([1, 5, 15, 60].map((span) => [`average_${span}m`, `mean trade price over ${span} min`])),
   average_session: 'mean trade price today',
-  exponential_short: 'EMA over 12 ticks',
-  exponential_long: 'EMA over 26 ticks',
+  exponential_short: 'EMA over 12 trades or closes',
+  exponential_long: 'EMA over 26 trades or closes',
   ...Object.fromEntries(
-    ['maximum', 'minimum', 'mean', 'deviation'].map((name) => [`${name}_20`, `${name} of the previous 20 ticks`]),
+    ['minimum', 'mean', 'deviation'].map((name) => [`${name}_20`, `${name} of the previous 20 trades or closes`]),
   ),
   'sector(': "sector(Energy, 'Real Estate')",
   'symbol(': 'symbol(BANK*, JPM)',
@@ -69,12 +70,16 @@ const BAR_SIZES = {
   '1w': 'weekly',
 };
 const SHOWN = 18;
+/** The names that daily bars give no useful value. */
+const INTRADAY = /_\d+[mh]$|market_|^(relative_volume|breakout|average_|last_|bid|ask|mid|spread|size)/;
 
 /** The names for a partly typed word, best first. An indicator keeps the parameters that were typed. */
 export function completions(typed: string): readonly Completion[] {
   const word = typed.toLowerCase();
   const common = Object.entries(COLUMNS).map(([name, [, meaning]]): Completion => [name, meaning]);
-  const all = [...common, ...indicators(word), ...Object.entries(OTHER_NAMES)];
+  const all = [...common, ...indicators(word), ...Object.entries(OTHER_NAMES)].filter(
+    ([name]) => !isDaily() || !INTRADAY.test(name),
+  );
   const exact = all.filter(([name]) => name === word);
   const leading = all.filter(([name]) => name.startsWith(word));
   return [...new Set([...exact, ...leading, ...all.filter(([name]) => name.includes(`_${word}`))])].slice(0, SHOWN);

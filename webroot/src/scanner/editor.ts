@@ -5,6 +5,7 @@ import { messageOf } from '../account/problem-text.ts';
 import { trading } from '../account/trading.ts';
 import { alertList, changeAlerts, keeper, removeAlert } from '../alerts/service.ts';
 import { newClientId } from '../client-id.ts';
+import { symbolLabel } from '../companies.ts';
 import { formatPlain } from '../format/number.ts';
 import { LONGEST_SCAN, type ScanPart } from '../frame/wire.ts';
 import { field } from '../kit/controls.ts';
@@ -12,13 +13,14 @@ import { confirm, openDialog } from '../kit/dialog.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { toast } from '../kit/toast.ts';
 import { during, Value } from '../kit/value.ts';
-import { feed } from '../shell/services.ts';
+import { feed, isDaily } from '../shell/services.ts';
 import { openEngine } from '../signals/engines.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { completions, type Completion } from './completion.ts';
 import { alertIdOf, MAX_SCANS, ownScans, type NamedScan } from './scans.ts';
 
 const EXAMPLE = 'change >= 2% and relative_volume >= 300% order by change desc';
+const DAILY_EXAMPLE = 'rsi_14_1d < 40 and last > sma_200_1d order by rsi_14_1d';
 /** The server gets the text when the user has stopped typing for this long. */
 const TYPED_AFTER = 300;
 const PREVIEW_ROWS = 5;
@@ -41,7 +43,11 @@ export async function editScan(from: NamedScan | undefined, saved: (id: string) 
     maxLength: LONGEST_SCAN,
     autofocus: true,
   });
-  Object.assign(input, { spellcheck: false, autocapitalize: 'off', value: from?.scan ?? EXAMPLE });
+  Object.assign(input, {
+    spellcheck: false,
+    autocapitalize: 'off',
+    value: from?.scan ?? (isDaily() ? DAILY_EXAMPLE : EXAMPLE),
+  });
   name.value = isOwn ? from.name : `My ${from?.name.toLowerCase() ?? 'scan'}`;
   const asked = new Value(input.value);
   const closed = new AbortController();
@@ -181,7 +187,7 @@ function verdict({
   total,
   rows = [],
 }: ScanPart & { readonly scan?: string }): unknown {
-  const symbols = rows.map(([symbol]) => symbol).join(', ') + ((total ?? 0) > rows.length ? ', …' : '');
+  const symbols = rows.map(([symbol]) => symbolLabel(symbol)).join(', ') + ((total ?? 0) > rows.length ? ', …' : '');
   const found = total === 0 ? 'No matches right now.' : `Current matches: ${formatPlain(total, 0)} (${symbols})`;
   const marked = html`<code
     >${scan.slice(0, start)}<mark>${scan.slice(start, end) || ' '}</mark>${scan.slice(end)}</code

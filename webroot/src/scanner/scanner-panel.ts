@@ -1,5 +1,6 @@
 import { html, nothing } from 'lit';
 import { alertList } from '../alerts/service.ts';
+import { nameOfCode } from '../companies.ts';
 import { formatCompact, formatPercent, formatPlain, formatPrice, wayOf } from '../format/number.ts';
 import { formatRecent } from '../format/time.ts';
 import { MAX_SCAN_ROWS, type ScanPart, type ScanRow } from '../frame/wire.ts';
@@ -11,7 +12,7 @@ import { during, Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
 import { newsSpan } from '../news/span.ts';
 import type { NewsItem } from '../rest.ts';
-import { companies, feed, showFeedStatus } from '../shell/services.ts';
+import { barMinutes, companies, feed, formatFeedTime, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { followHeadlines } from './headlines.ts';
 import { alertIdOf, COLUMNS, ownScans, readyMade, withoutOrder, type NamedScan } from './scans.ts';
@@ -74,7 +75,7 @@ class Scanner {
     const observer = new ResizeObserver(() => this.limit.set(Math.max(this.limit.value, this.rowsThatFit())));
     observer.observe(panel.root);
     closeOn(panel.closed, () => observer.disconnect());
-    for (const source of [this.chosen, ownScans, companies]) {
+    for (const source of [this.chosen, ownScans, companies, barMinutes]) {
       source.watch(() => {
         this.text.set(this.scan.scan);
         table.refresh();
@@ -121,7 +122,8 @@ class Scanner {
       title: 'Symbol',
       cell: ([symbol]) => {
         const name = companies.value.get(symbol)?.name;
-        return html`<b title=${name || nothing}>${symbol}</b> <span class="quiet">${name}</span>`;
+        return html`<b title=${name || nothing}>${symbol}</b>
+          <span class="quiet ${nameOfCode(symbol) && 'scanner-name'}">${name}</span>`;
       },
     };
     const news: Column<ScanRow> = { title: 'News', cell: ([symbol]) => headline(this.headlines.get(symbol)) };
@@ -144,7 +146,7 @@ class Scanner {
   /** The column of the value at an index of each row, with the characters that it needs. */
   private column(name: string, unit: string, index: number): Column<ScanRow> & { readonly width: number } {
     const { rows = [] } = this.result;
-    const title = COLUMNS[name]?.[0] ?? name;
+    const title = name === 'change_5m' && barMinutes.value > 5 ? 'Last bar' : (COLUMNS[name]?.[0] ?? name);
     // The column that the scan is about gets a bar.
     const hasBar = unit === 'percent' && new RegExp(`order by (abs\\()?${name}\\b`, 'i').test(this.text.value);
     const largest = hasBar ? Math.max(...rows.map((row) => Math.abs(Number(row[index])))) : undefined;
@@ -226,7 +228,7 @@ function textOf(name: string, unit: string, value: string | null | undefined): s
   } else if (name.endsWith('relative_volume')) {
     return `${formatPlain(Number(value), 0)}%`;
   } else if (unit === 'time') {
-    return formatRecent(Number(value), marketTime());
+    return formatFeedTime(Number(value));
   }
   return (unit === 'volume' || name.endsWith('market_volume')) && Number(value) >= 0
     ? formatCompact(Number(value), 0)

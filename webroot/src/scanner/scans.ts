@@ -1,6 +1,6 @@
 /* The scans that a user can choose from, and what their columns are called. */
 import { preference } from '../account/preferences.ts';
-import { currencies } from '../shell/services.ts';
+import { currencies, isDaily } from '../shell/services.ts';
 
 export interface NamedScan {
   readonly id: string;
@@ -29,6 +29,16 @@ const READY_MADE: readonly NamedScan[] = [
   ['lows', 'At the low', 'last <= 1.001 * session_low and change < 0 order by change'],
 ].map(([id = '', name = '', scan = '']) => ({ id, name, scan }));
 
+/** What replaces the intraday scans on daily bars, under the same IDs, which layouts refer to. Null drops a scan. */
+const ON_DAILY_BARS: Readonly<Record<string, Partial<NamedScan> | null>> = {
+  now: { name: '20-day highs', scan: 'last > maximum_20 and change > 0 order by change desc' },
+  volume: { scan: 'session_relative_volume >= 150 order by session_relative_volume desc' },
+  'up-on-volume': { scan: 'change >= 2 and session_relative_volume >= 150 order by change desc' },
+  heavy: null,
+  premarket: null,
+  postmarket: null,
+};
+
 /** Turnovers in different currencies are not comparable, so each currency has its own ranking. */
 export function readyMade(): readonly NamedScan[] {
   const scan = 'turnover > 0 order by turnover desc';
@@ -37,14 +47,16 @@ export function readyMade(): readonly NamedScan[] {
     name: `Most active in ${code}`,
     scan: `currency(${code}) and ${scan}`,
   }));
-  return [...READY_MADE, ...(active.length > 0 ? active : [{ id: 'active', name: 'Most active', scan }])];
+  const changes = isDaily() ? ON_DAILY_BARS : {};
+  const fitting = READY_MADE.filter(({ id }) => changes[id] !== null).map((each) => ({ ...each, ...changes[each.id] }));
+  return [...fitting, ...(active.length > 0 ? active : [{ id: 'active', name: 'Most active', scan }])];
 }
 
 /** The columns that the editor offers, with their titles and meanings. A scan can name any other one of the state. */
 export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: string]>> = {
   last: ['Last', 'last price'],
   change: ['Change', '% change from previous close'],
-  change_5m: ['5 min', '% change in the last 5 minutes'],
+  change_5m: ['5 min', '% change in the last 5 minutes, or in one longer bar'],
   gap: ['Gap', '% change from previous close to open'],
   premarket_change: ['Pre-market', 'pre-market % change from previous close'],
   premarket_volume: ['Pre. vol.', 'pre-market volume'],
@@ -56,6 +68,7 @@ export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: 
   session_high: ['High', 'high of the day'],
   session_low: ['Low', 'low of the day'],
   session_vwap: ['VWAP', 'today’s volume-weighted average price'],
+  maximum_20: ['Prior high', 'highest of the previous 20 trades or closes'],
   age: ['Age', 'seconds since the last tick'],
 };
 

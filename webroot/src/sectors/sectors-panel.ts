@@ -1,4 +1,5 @@
 import { html, nothing, render } from 'lit';
+import { nameOfCode } from '../companies.ts';
 import { formatPercent, scale } from '../format/number.ts';
 import type { MarketWindow } from '../frame/market.ts';
 import { MAX_ROWS } from '../frame/wire.ts';
@@ -205,12 +206,17 @@ function drawTile(
   if (isMarked) {
     context.strokeRect(left + 0.5, top + 0.5, box[2] - 1, box[3] - 1);
   }
-  if (height > 14 && fits(context, symbol, width)) {
+  const name = nameOfCode(symbol);
+  let label = name || symbol;
+  for (let letters = name.length - 1; letters >= 2 && !fits(context, label, width); letters--) {
+    label = `${name.slice(0, letters).trimEnd()}…`;
+  }
+  if (height > 14 && fits(context, label, width)) {
     const percent = formatPercent(change);
     const lines =
       height > 28 && fits(context, percent.replace(/\d/g, '0').replace(/^0/, '+0'), width)
-        ? [symbol, percent]
-        : [symbol];
+        ? [label, ...(name && height > 42 && fits(context, symbol, width) ? [symbol] : []), percent]
+        : [label];
     lines.forEach((line, row) =>
       context.fillText(line, x + width / 2, y + height / 2 + 12 * row - 6 * (lines.length - 1)),
     );

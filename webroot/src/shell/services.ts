@@ -1,16 +1,16 @@
-import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { applied, followActions } from '../actions/applied.ts';
 import { presentSymbol } from '../actions/terms.ts';
+import { named, type Company } from '../companies.ts';
 import { createFeed } from '../connection/bridge.ts';
 import type { Phase } from '../connection/health.ts';
+import { formatClosingDate, formatRecent } from '../format/time.ts';
+import { DAILY } from '../frame/period.ts';
 import type { Summary } from '../frame/wire.ts';
 import { closeOn, poll } from '../kit/schedule.ts';
 import { during, Value, type Readable } from '../kit/value.ts';
 import { offered } from '../offered.ts';
 import { fetchConfiguration, reader, server, type Configuration } from '../rest.ts';
 import type { Panel, PanelStatus } from '../workspace/panel.ts';
-
-export type Company = Schema<'Companies'>['companies'][number];
 
 const RETRY_AFTER = 1_000;
 const STATUSES: Partial<Record<Phase, PanelStatus>> = {
@@ -19,10 +19,10 @@ const STATUSES: Partial<Record<Phase, PanelStatus>> = {
 };
 
 /** The value of `companies` until the first list has arrived. */
-export const NOT_LOADED: ReadonlyMap<string, Company> = new Map();
+export const NOT_LOADED = named.value;
 
 const summarised = new Value<Summary | undefined>(undefined);
-const named = new Value(NOT_LOADED);
+const period = new Value(0);
 
 /** The page's one connection to the analysis. */
 export const feed = createFeed(async () => reader.value?.session.token());
@@ -33,6 +33,18 @@ export const companies: Readable<ReadonlyMap<string, Company>> = named;
 
 /** The market summary, updated once a second. */
 export const summary: Readable<Summary | undefined> = summarised;
+
+/** The length of the feed's bars in minutes, or 0 for ticks. */
+export const barMinutes: Readable<number> = period;
+
+export function isDaily(): boolean {
+  return period.value === DAILY;
+}
+
+/** The time of a price or a signal. On daily bars, that is only a trading date. */
+export function formatFeedTime(time: number, intraday = (at: number) => formatRecent(at, feed.time)): string {
+  return isDaily() ? formatClosingDate(time, summarised.value?.dayStart ?? 0) : intraday(time);
+}
 
 /** The ISO 4217 code that selects instruments without a currency. */
 const NO_CURRENCY = 'XXX';
@@ -69,6 +81,7 @@ function followSummary(): void {
   const hash = new Value<number | undefined>(undefined);
   feed.summary((next) => {
     summarised.set(next);
+    period.set(next.barMinutes ?? 0);
     hash.set(next.companiesHash);
   });
   during(hash, async (known, until) => {

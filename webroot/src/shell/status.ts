@@ -6,7 +6,7 @@ import { formatPlain } from '../format/number.ts';
 import { formatClock, formatRecent, formatZone } from '../format/time.ts';
 import { facts } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
-import { configuration, feed, summary } from './services.ts';
+import { configuration, feed, isDaily, summary } from './services.ts';
 
 const PHASES = {
   connecting: ['Connecting', 'quiet'],
@@ -59,6 +59,9 @@ function labelOf(phase: Phase, cause: Cause): readonly [label: string, tone: str
   const { session = 'regular', lastTick } = summary.value ?? {};
   if (cause === 'no-ticks' && lastTick === undefined) {
     return ['No data yet', 'quiet'];
+  }
+  if (phase === 'live' && isDaily()) {
+    return ['End of day', 'quiet'];
   }
   return phase === 'live' && session !== 'regular' ? [SESSIONS[session], 'quiet'] : PHASES[phase];
 }

@@ -1,10 +1,10 @@
 import { html, nothing, render } from 'lit';
+import { nameOfCode } from '../companies.ts';
 import { formatPercent, formatPlain, formatScaled, wayOf } from '../format/number.ts';
-import { formatRecent } from '../format/time.ts';
 import type { Summary } from '../frame/wire.ts';
 import { inTurn } from '../kit/schedule.ts';
 import { mainGroup } from '../workspace/links.ts';
-import { configuration, feed, summary } from './services.ts';
+import { configuration, formatFeedTime, summary } from './services.ts';
 
 const SIMULATED = 'This exchange is a simulation on a real matching engine. No real money is involved.';
 
@@ -24,7 +24,7 @@ function figures({ tradesPerSecond, lastTick, index, best, worst }: Partial<Summ
   // A feed that updates once a minute has no meaningful rate per second.
   const [label, activity] = configuration.value.orderBooks
     ? ['Trades/s', formatPlain(tradesPerSecond, 0)]
-    : ['Updated', lastTick === undefined ? '–' : formatRecent(lastTick, feed.time)];
+    : ['Updated', lastTick === undefined ? '–' : formatFeedTime(lastTick)];
   return html`${configuration.value.simulated ? html`<b class="warn" title=${SIMULATED}>Simulated market</b>` : nothing}
     <p class="summary-figure rate">${label} <span class="number">${activity}</span></p>
     <p class="summary-figure wide">
@@ -39,7 +39,7 @@ function mover(label: string, stock: Summary['best']): unknown {
     class="summary-figure wide"
     @click=${() => stock && mainGroup.send({ symbol: stock.symbol })}
   >
-    ${label} <span>${stock ? html`${stock.symbol} ${change(stock)}` : '–'}</span>
+    ${label} <span>${stock ? html`${nameOfCode(stock.symbol) || stock.symbol} ${change(stock)}` : '–'}</span>
   </button>`;
 }
 

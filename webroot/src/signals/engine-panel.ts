@@ -1,13 +1,14 @@
 import './engine.css';
 import { html, nothing, render } from 'lit';
 import { Problem, type Schema } from '../../../clients/typescript/src/bourse.ts';
+import { symbolLabel } from '../companies.ts';
 import { formatScaled } from '../format/number.ts';
 import { formatClock, formatDate, formatMinute } from '../format/time.ts';
 import { humanise } from '../format/word.ts';
 import { onNextFrame, poll } from '../kit/schedule.ts';
 import { during, Value } from '../kit/value.ts';
 import { server } from '../rest.ts';
-import { showFeedStatus } from '../shell/services.ts';
+import { formatFeedTime, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { engineIds, engineSelect, requestedEngine } from './engines.ts';
 import { classLabel } from './reason.ts';
@@ -120,7 +121,7 @@ function members({ class: name, symbols }: Schema<'EngineClass'>, expanded: Valu
   return html`<div class="engine-card" role="group" aria-label=${humanise(name)}>
     <p><b>${classLabel(name)}</b> <span class="quiet">${count(symbols.length, 'instrument')}</span></p>
     <div class="engine-symbols" ?hidden=${symbols.length === 0}>
-      ${shown.map((symbol) => html`<button type="button" class="button" @click=${() => open(symbol)}>${symbol}</button>`)}
+      ${shown.map((symbol) => html`<button type="button" class="button" @click=${() => open(symbol)}>${symbolLabel(symbol)}</button>`)}
       <button
         type="button"
         class="button ghost"
@@ -148,8 +149,8 @@ function scores(scorecard: Scorecard, current: string | undefined): unknown {
       <p>
         <b>${classLabel(score.class)}</b>
         <span class="quiet"
-          >${count(score.signals, 'signal')} · ${formatDate(score.startTime / 1_000)} to
-          ${formatDate(score.endTime / 1_000)}
+          >${count(score.signals, 'signal')} · ${formatFeedTime(score.startTime / 1_000, formatDate)} to
+          ${formatFeedTime(score.endTime / 1_000, formatDate)}
         </span>
         ${score.version === current ? nothing : html`<span class="badge warn">Version ${score.version}</span>`}
       </p>

@@ -1,12 +1,13 @@
 import { html, nothing } from 'lit';
 import { until } from 'lit/directives/until.js';
+import { symbolLabel } from '../companies.ts';
 import { formatTrimmed } from '../format/number.ts';
 import { formatSecond } from '../format/time.ts';
 import { humanise } from '../format/word.ts';
 import type { SignalPart } from '../frame/wire.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { decimalText } from '../market/scaled.ts';
-import { configuration } from '../shell/services.ts';
+import { configuration, formatFeedTime } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { openEngine } from './engines.ts';
 import { proof } from './proof.ts';
@@ -26,7 +27,7 @@ export function explain(signal: SignalPart, panel: Panel): void {
     text: humanise(signal.class),
   };
   let checked: Promise<unknown> | undefined;
-  void openDialog(`${symbol} signal`, (close, update) => {
+  void openDialog(`${symbolLabel(symbol)} signal`, (close, update) => {
     const toggled = (event: Event): void => {
       checked = (event.target as HTMLDetailsElement).open ? proof(signal) : undefined;
       update();
@@ -46,7 +47,7 @@ export function explain(signal: SignalPart, panel: Panel): void {
             ${price === undefined ? nothing : `at ${formatTrimmed(price, priceDecimals)}`}
           </p>
           <p class="signals-reason" data-testid="reason">${reasonText(signal.reason)}</p>
-          <p class="quiet">${formatSecond(time)} · engine ${engine}, version ${version}</p>
+          <p class="quiet">${formatFeedTime(time, formatSecond)} · engine ${engine}, version ${version}</p>
         </div>
         <h3 class="caption">Track record across all instruments</h3>
         <div class="signals-outcomes" aria-live="polite" data-testid="outcomes">

@@ -3,6 +3,7 @@ import { html, nothing, svg } from 'lit';
 import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { formatScaled, formatSigned } from '../format/number.ts';
 import { server } from '../rest.ts';
+import { isDaily } from '../shell/services.ts';
 
 export type Scorecard = Schema<'Scorecard'>;
 type Horizon = Schema<'ScorecardHorizon'>;
@@ -45,7 +46,7 @@ export function scoreTable({ class: name, horizons }: Schema<'ScorecardClass'>):
           <th>Verdict</th>
         </tr>
       </thead>
-      ${['m', 'd'].map(inUnit).map(rowGroup)}
+      ${(isDaily() ? ['d'] : ['m', 'd']).map(inUnit).map(rowGroup)}
     </table>
   </div>`;
 }

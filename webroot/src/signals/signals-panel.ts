@@ -1,5 +1,6 @@
 import './signals.css';
 import { html, nothing } from 'lit';
+import { symbolLabel } from '../companies.ts';
 import { formatBrief, formatPercent, wayOf } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
 import { humanise } from '../format/word.ts';
@@ -10,7 +11,15 @@ import { closeOn, inTurn } from '../kit/schedule.ts';
 import { DataTable, type Column } from '../kit/table.ts';
 import { during } from '../kit/value.ts';
 import { decimalText } from '../market/scaled.ts';
-import { configuration, feed, showFeedStatus } from '../shell/services.ts';
+import {
+  barMinutes,
+  companies,
+  configuration,
+  feed,
+  formatFeedTime,
+  isDaily,
+  showFeedStatus,
+} from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { engineIds, engineSelect, openEngine } from './engines.ts';
 import { classLabel, reasonText } from './reason.ts';
@@ -32,13 +41,14 @@ function why({ reason, event }: Row): unknown {
     return reasonText(reason);
   }
   const change = formatPercent(event.change / 10_000);
-  return html`<b class=${wayOf(change)}>${change}</b> in 5 min.
+  const span = isDaily() ? 'on the day' : `in ${Math.max(5, barMinutes.value)} min`;
+  return html`<b class=${wayOf(change)}>${change}</b> ${span}.
     <span title="Reported by ${event.engines.join(', ')}">${reasonText(reason)}</span>
     ${event.headline === null ? nothing : html`<span class="signals-news">${event.headline}</span>`}`;
 }
 
 const COLUMNS: readonly Column<Row>[] = [
-  { title: 'Symbol', text: ({ symbol }) => symbol },
+  { title: 'Symbol', text: ({ symbol }) => symbol, cell: ({ symbol }) => symbolLabel(symbol) },
   { title: 'Signal', text: (signal) => signal.class, cell: (signal) => classLabel(signal.class) },
   {
     title: 'Price',
@@ -60,7 +70,7 @@ export function signalTable(panel: Panel, tools?: () => unknown, formatTime = fo
   const table = new DataTable<Row>({
     label: 'Signals',
     columns: [
-      { title: 'Time', text: ({ time }) => formatTime(time) },
+      { title: 'Time', text: ({ time }) => formatFeedTime(time, formatTime) },
       ...COLUMNS,
       { title: '', cell: (signal) => iconButton('help', 'Explain', () => void explain(signal)) },
     ],
@@ -70,6 +80,7 @@ export function signalTable(panel: Panel, tools?: () => unknown, formatTime = fo
     ...(tools && { tools }),
   });
   table.element.classList.add('signals');
+  [companies, barMinutes].forEach((source) => source.watch(table.refresh, panel.closed));
   return table;
 }
 

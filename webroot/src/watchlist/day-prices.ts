@@ -3,8 +3,11 @@ import { tookEffect } from '../actions/applied.ts';
 import { poll } from '../kit/schedule.ts';
 import { marketTime } from '../market-time.ts';
 import { fetchState, server } from '../rest.ts';
+import { isDaily } from '../shell/services.ts';
 import { minutesFor, MAX_POINTS } from './sparkline.ts';
 
+/** Daily bars have no intraday prices, so their line shows about a month. */
+const DAYS = 22;
 const PAUSE = 250;
 const RENEW_AFTER = 60_000;
 const RETRY_AFTER = 10_000;
@@ -44,6 +47,11 @@ export class DayPrices {
 
   private async load(symbol: string): Promise<readonly number[]> {
     const signal = AbortSignal.any([this.until, AbortSignal.timeout(RETRY_AFTER)]);
+    if (isDaily()) {
+      const path = pathOf('v1/analysis/candles', { symbol, period: '1d', limit: DAYS });
+      const { candles } = await server.call('GET', path, undefined, { signal });
+      return candles.flatMap(({ close }) => (close ? Number(close) : []));
+    }
     const start = (await fetchState(symbol, signal)).session?.start ?? 0;
     const since = async (time: number) => {
       const path = pathOf('v1/analysis/candles', { symbol, period: `${periodSince(time)}m`, limit: MAX_POINTS });

@@ -17,7 +17,7 @@ import './own-list.css';
 
 export { addSymbol, listMenu } from './editing.ts';
 
-const TITLES = ['Symbol', 'Name', 'Volume', 'Day', 'Bid', 'Ask', 'Last', 'Change'];
+const TITLES = ['Symbol', 'Name', 'Volume', 'Trend', 'Bid', 'Ask', 'Last', 'Change'];
 const MOVES: Partial<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 };
 
 /** One of the user's lists, with bid, ask and a small chart. Only the rows on the screen get data. */

@@ -4,7 +4,7 @@ import { directionOf, humanise, sign } from '../format/word.ts';
 import type { MarketWindow } from '../frame/market.ts';
 import { make, TextCell } from '../kit/dom.ts';
 import { lastPrice } from '../shell/last-price.ts';
-import { companies } from '../shell/services.ts';
+import { companies, formatFeedTime, isDaily } from '../shell/services.ts';
 import { COLUMN_IDS, type ColumnId, type Widths } from './columns.ts';
 import type { Ranking } from './ranking.ts';
 import type { RowView } from './virtual-list.ts';
@@ -81,7 +81,7 @@ export class MarketRow implements RowView {
     const { columns, priceDecimals: maxDecimals } = market;
     const at = (column: ArrayLike<number>): number => column[place] as number;
     const last = lastPrice(market, place);
-    const stamp = `${at(columns.version)} ${last} ${maxDecimals}`;
+    const stamp = `${at(columns.version)} ${last} ${maxDecimals} ${isDaily()}`;
     if (stamp === this.stamp) {
       return;
     }
@@ -98,7 +98,9 @@ export class MarketRow implements RowView {
     this.list.fit('last', price);
     this.list.fit('change', change);
     if ('time' in this.widths) {
-      this.put('time', formatClock(at(columns.time)));
+      const time = formatFeedTime(at(columns.time), change === NOTHING ? undefined : formatClock);
+      this.put('time', time);
+      this.list.fit('time', time);
     }
     if ('signal' in this.widths) {
       const text = signal ? `${sign(directionOf(signal))} ${humanise(signal)}` : '';

@@ -55,6 +55,21 @@ describe('the scanner', () => {
     await expectSound(page, '[data-panel=scanner]');
   });
 
+  it('follows the feed to daily bars, as do the chart and the status', async () => {
+    const { page, network } = await open({ path: '?panels=scanner,chart' });
+    await expect(page.getByRole('radio', { name: '1m', exact: true })).toBeChecked();
+
+    // LatestSessionTest covers the server's side.
+    network.rewriteFrames(({ summary }) => (summary ? { summary: { ...summary, barMinutes: 1_440 } } : {}));
+
+    await expect(page.getByRole('radio', { name: '1d' })).toBeChecked();
+    await expect(page.getByTestId('connection')).toHaveText('End of day');
+    await page.getByTestId('scans').click();
+    await expect(page.getByRole('menuitemradio', { name: /20-day|Moving now|Pre-market/ })).toHaveText([
+      /20-day highs/,
+    ]);
+  });
+
   it('completes an indicator with its definition, and computes it on demand', async () => {
     await newStock();
     const { page } = await open({ path: '?panels=scanner' });

@@ -6,6 +6,7 @@ import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import java.math.BigDecimal;
@@ -59,6 +60,17 @@ public final class StateBatches {
     public StateBatches previousClose(long price) {
         records.getLast()[StateField.PREVIOUS_CLOSE.ordinal()] = price;
         return this;
+    }
+
+    /** Gives the state that was added last a bar length and the end of its session's date. */
+    public StateBatches session(long periodMillis, long dateEnd) {
+        StateDecimals.markSession(periodMillis, dateEnd, records.getLast(), 0);
+        return this;
+    }
+
+    /** The states as a numbered batch of partition 0 and epoch 1. */
+    public StateBatch numbered(long number) {
+        return batch(new BatchHeader(0, 1, number, 0, 1_000_000, 2_000_000));
     }
 
     /** Moves the volume of the state that was added last to the pre-market. */

@@ -8,14 +8,21 @@ import java.math.BigInteger;
  * Packs the column {@link StateField#DECIMALS}, which tells how the decimals of a record differ from those of its
  * instrument. From the lowest byte on, it has the extra decimals of prices, those of sizes, the decimals that averages
  * lack, and the digits that were cut from the session's volume. The upper 32 bits hold the value of the digits that
- * were cut. Bit 23 marks the close of a bar, and bit 22 a seed.
+ * were cut. Bit 23 marks the close of a bar, and bit 22 a seed. From data version 5 on, bits 19 to 21 hold the
+ * {@link #barMinutes}, and bits 29 to 31 the age of the session in days.
  */
 public final class StateDecimals {
+    /** The {@link #barMinutes} of a daily bar. */
+    public static final int DAILY = 1_440;
+
     /** The maximum number of volume digits in the upper 32 bits. That is enough for 10^9 trades of the largest size. */
     private static final int REST_DIGITS = 9;
 
     private static final long CLOSE = 1L << 23;
     private static final long SEED = 1L << 22;
+    private static final long MARKS = CLOSE | SEED | (7L << 19) | (7L << 29);
+    private static final int[] BAR_MINUTES = {0, 1, 5, 10, 15, 30, 60, DAILY};
+    private static final long DAY = 86_400_000;
 
     private StateDecimals() {}
 
@@ -38,6 +45,27 @@ public final class StateDecimals {
         return (packed & SEED) != 0;
     }
 
+    /** Notes the length of the latest bar and the end of the session's date in a record that has its time. */
+    public static void markSession(long periodMillis, long dateEnd, long[] record, int at) {
+        int period = periodMillis >= DAY ? 7 : 0;
+        while (period < 6 && BAR_MINUTES[period] < periodMillis / 60_000) {
+            period++;
+        }
+        long time = record[at + StateField.TIME.ordinal()];
+        long age = time < dateEnd ? 0 : Math.clamp((time - dateEnd) / DAY + 1, 0, 7);
+        record[at + StateField.DECIMALS.ordinal()] |= ((long) period << 19) | (age << 29);
+    }
+
+    /** The length of the latest bar: 0 for ticks, {@link #DAILY}, or else the next usual length up to an hour. */
+    public static int barMinutes(long packed) {
+        return BAR_MINUTES[(int) (packed >> 19) & 7];
+    }
+
+    /** Moves the time of a later quote, split or bar close back to the session's date, by up to a week. */
+    public static long sessionTime(long time, long packed) {
+        return time - ((packed >> 29) & 7) * DAY;
+    }
+
     /** The column for a state with this scale. */
     public static long pack(Instrument instrument, Scale scale) {
         long price = (long) scale.price() - instrument.priceDecimals();
@@ -54,7 +82,7 @@ public final class StateDecimals {
 
     /** The decimals that averages have in addition to those of prices. */
     public static int fineDigits(long packed) {
-        return StateField.FINE_DECIMALS - part(packed & ~(CLOSE | SEED), 2);
+        return StateField.FINE_DECIMALS - part(packed, 2);
     }
 
     /** Writes a session's volume of any size into a record that has its decimals already. */
@@ -85,6 +113,6 @@ public final class StateDecimals {
     }
 
     private static int part(long packed, int index) {
-        return (byte) (packed >>> (index * Byte.SIZE));
+        return (byte) ((packed & ~MARKS) >>> (index * Byte.SIZE));
     }
 }

@@ -11,6 +11,7 @@ import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
@@ -708,6 +709,12 @@ public final class InstrumentState {
             quotes.write(units.fine(), record, at);
         }
         bars.write(record, trades.write(units.fine(), record, at));
+        if (version >= 5) {
+            StateDecimals.markSession(periodMillis, trades.session().end(), record, at);
+            if (StateDecimals.barMinutes(record[at + StateField.DECIMALS.ordinal()]) == StateDecimals.DAILY) {
+                record[at + StateField.CHANGE_5M.ordinal()] = StateField.ABSENT;
+            }
+        }
         if (derived) {
             record[at + StateField.PREVIOUS_CLOSE.ordinal()] = baseOfTopic();
         }

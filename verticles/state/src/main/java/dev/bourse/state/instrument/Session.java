@@ -287,6 +287,10 @@ final class Session {
         return day.start();
     }
 
+    long end() {
+        return day.end();
+    }
+
     PreviousClose previous() {
         return previous;
     }

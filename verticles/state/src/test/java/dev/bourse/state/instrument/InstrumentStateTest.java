@@ -3,9 +3,11 @@ package dev.bourse.state.instrument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.ByteSnapshot;
@@ -197,5 +199,25 @@ class InstrumentStateTest {
                             .toList());
         }
         return bars;
+    }
+
+    @Test
+    void aDailyBarHasNoFiveMinuteChangeAndALaterSplitKeepsItsDate() {
+        long day = 86_400_000;
+        StateRules rules = StateRules.DEFAULT;
+        InstrumentState daily = new InstrumentState(ACME, rules, new MarketCalendar(rules.calendar()));
+        daily.apply(
+                1,
+                1,
+                BarRecord.of(BarRecord.Kind.DAILY, day, 2 * day, Bar.Prices.flat(BigDecimal.TEN), BigDecimal.ONE, 0));
+        daily.apply(1, 2, BarRecord.split(4 * day, 2, 1));
+        long[] values = new long[rules.layout().stride()];
+        daily.write(values, 0);
+        long packed = values[StateField.DECIMALS.ordinal()];
+
+        assertThat(values[StateField.CHANGE_5M.ordinal()]).isEqualTo(StateField.ABSENT);
+        assertThat(StateDecimals.barMinutes(packed)).isEqualTo(StateDecimals.DAILY);
+        assertThat(StateDecimals.sessionTime(values[StateField.TIME.ordinal()], packed))
+                .isEqualTo(day);
     }
 }

@@ -5,11 +5,14 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateField;
+import dev.bourse.web.market.NewestState;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The newest bars of one instrument and period, with indicators. Each change gets the next <em>version</em> of the
@@ -35,6 +38,9 @@ public final class Chart {
     int answersSinceComplete;
     long requestedAtMillis = Long.MIN_VALUE / 2;
     long seenRow = -1;
+    private long seenState;
+    private long seenTime = Long.MIN_VALUE;
+    private boolean isCorrected;
 
     private record Entry(Bar bar, long version) {}
 
@@ -85,6 +91,18 @@ public final class Chart {
         return !indicators.isEmpty() && !isContinuedBy(newest);
     }
 
+    /** Notes the state before a request. A new state without a later time may have changed any earlier bar. */
+    void follow(NewestState state, boolean isBarFeed) {
+        long time = state.record()[StateField.TIME.ordinal()];
+        boolean isRestated = state.version() != seenState && time <= seenTime;
+        // The next bar can hide a correction, so bar feeds compare all bars. Ticks are often late, so they never
+        // restart.
+        isComplete &= !isRestated && !isBarFeed;
+        isCorrected |= isRestated && isBarFeed;
+        seenState = state.version();
+        seenTime = time;
+    }
+
     void reject(String reason) {
         if (rejection.isEmpty()) {
             rejection = Optional.of(reason);
@@ -92,36 +110,27 @@ public final class Chart {
         }
     }
 
-    /** Whether bars overlap the known ones. If the open has changed, there was a split or the decimals have grown. */
+    /** Whether bars overlap the known ones. If an open has changed, there was a split or the decimals have grown. */
     boolean isContinuedBy(List<Bar> newest) {
         if (newest.isEmpty() || entries.isEmpty()) {
             return newest.isEmpty();
         }
-        Bar known = entries.getLast().bar;
-        return !lacksKnownBar(newest)
-                && newest.stream()
-                        .anyMatch(bar -> bar.start() == known.start()
-                                && bar.prices()
-                                        .map(Bar.Prices::open)
-                                        .equals(known.prices().map(Bar.Prices::open)));
-    }
-
-    /** A bar disappears if its only trade is cancelled. Clients cannot remove a single bar, so the chart restarts. */
-    private boolean lacksKnownBar(List<Bar> newest) {
-        Set<Long> starts = newest.stream()
-                .filter(bar -> bar.prices().isPresent())
-                .map(Bar::start)
-                .collect(Collectors.toSet());
-        return entries.stream()
-                .map(Entry::bar)
-                .anyMatch(bar -> bar.start() >= newest.getFirst().start()
-                        && bar.prices().isPresent()
-                        && !starts.contains(bar.start()));
+        Map<Long, Optional<BigDecimal>> opens = new HashMap<>();
+        newest.forEach(bar -> opens.put(bar.start(), bar.prices().map(Bar.Prices::open)));
+        // A bar disappears if its only trade is cancelled. Clients cannot remove a single bar, so the chart restarts.
+        return !isCorrected
+                && opens.containsKey(entries.getLast().bar.start())
+                && entries.stream()
+                        .map(Entry::bar)
+                        .filter(bar -> bar.start() >= newest.getFirst().start()
+                                && bar.prices().isPresent())
+                        .allMatch(bar -> bar.prices().map(Bar.Prices::open).equals(opens.get(bar.start())));
     }
 
     /** Forgets all bars. The indicators start again with these earlier ones. */
     void restart(List<Bar> warmUp) {
         restartVersion = version + 1;
+        isCorrected = false;
         entries.clear();
         earlier = new IndicatorCalculator(indicators);
         warmUp.forEach(earlier::add);

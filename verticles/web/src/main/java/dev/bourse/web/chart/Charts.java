@@ -9,11 +9,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The charts that clients display. Each chart is requested at most once in {@code refreshMillis}, and only after its
- * instrument changed. Most requests are for the newest few bars. All bars are requested at first, after a gap, and
- * regularly, because late ticks may have corrected older bars. Used by one thread.
+ * instrument changed. Most requests are for the newest few bars. All bars are requested at first, after a gap or a
+ * correction, and regularly, because late ticks may have corrected older bars. Used by one thread.
  */
 public final class Charts {
     /** Bars of a normal request. */
@@ -67,6 +68,8 @@ public final class Charts {
                 chart.requestPending = true;
                 chart.requestedAtMillis = nowMillis;
                 chart.seenRow = row;
+                Optional.ofNullable(market.state(slot))
+                        .ifPresent(state -> chart.follow(state, market.barMinutes(slot) > 0));
                 due.add(new BarRequest(chart, chart.isComplete ? RECENT_BARS : Chart.BARS));
             }
         }

@@ -31,12 +31,13 @@ public final class ConflatingBuffer {
     private Page empty = new Page(0);
     private long[] epochs = new long[0];
     private long[] sequences = new long[0];
+    private long[] batches = new long[0];
     private final Deque<Signal> signals = new ArrayDeque<>();
     private long droppedSignals;
     private long unknownInstruments;
     private long conflated;
     private long tickedAtMillis = FeedCadence.NEVER;
-    private long lastTickTime = FeedCadence.NEVER;
+
     private volatile Runnable arrival = () -> {};
 
     /** Sets what announces new data. It runs under the lock, so a drain that it causes finds that data. */
@@ -82,7 +83,6 @@ public final class ConflatingBuffer {
         List<Signal> arrived;
         long dropped;
         long tickedAt;
-        long tickTime;
         synchronized (lock) {
             full = filling;
             filling = empty;
@@ -92,10 +92,9 @@ public final class ConflatingBuffer {
             dropped = droppedSignals;
             droppedSignals = 0;
             tickedAt = tickedAtMillis;
-            tickTime = lastTickTime;
         }
         full.moveTo(market);
-        market.cadence().ticked(tickedAt, tickTime);
+        market.updateCadence(tickedAt);
         log.missed(dropped);
         // Signals of several partitions arrive in any order. The sort is stable, so an instrument's signals keep their
         // order.
@@ -112,15 +111,18 @@ public final class ConflatingBuffer {
             filling.moveTo(market);
             long[] nextEpochs = new long[next.size()];
             long[] nextSequences = new long[next.size()];
+            long[] nextBatches = new long[next.size()];
             for (int slot = 0; slot < next.size(); slot++) {
                 int old = instruments.slot(next.instrument(slot).id());
                 if (old >= 0) {
                     nextEpochs[slot] = epochs[old];
                     nextSequences[slot] = sequences[old];
+                    nextBatches[slot] = batches[old];
                 }
             }
             epochs = nextEpochs;
             sequences = nextSequences;
+            batches = nextBatches;
             instruments = next;
             filling = new Page(next.size());
             empty = new Page(next.size());
@@ -158,14 +160,14 @@ public final class ConflatingBuffer {
                 continue;
             }
             long sequence = batch.value(index, StateField.SEQUENCE);
-            // The close of a bar repeats the sequence of the last tick.
-            int step = StateDecimals.isClose(batch.value(index, StateField.DECIMALS)) ? 0 : 1;
+            // A bar close, a correction and an import repeat the sequence of the last tick.
+            boolean mayRepeat = batch.header().sequence() > batches[slot]
+                    || StateDecimals.isClose(batch.value(index, StateField.DECIMALS));
+            int step = mayRepeat ? 0 : 1;
             if (epoch > epochs[slot] || (epoch == epochs[slot] && sequence - step >= sequences[slot])) {
-                if (sequence != sequences[slot]
-                        && !Instrument.isDerived(instruments.instrument(slot).symbol())) {
-                    ticked = true;
-                    lastTickTime = Math.max(lastTickTime, batch.value(index, StateField.TIME));
-                }
+                ticked |= sequence != sequences[slot]
+                        && !Instrument.isDerived(instruments.instrument(slot).symbol());
+                batches[slot] = batch.header().sequence();
                 epochs[slot] = epoch;
                 sequences[slot] = sequence;
                 conflated += filling.put(slot, batch, index, ingestedNanos) ? 1 : 0;

@@ -2,7 +2,9 @@ package dev.bourse.web.market;
 
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.calendar.Transition;
+import dev.bourse.market.message.StateDecimals;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
@@ -42,7 +44,8 @@ public final class FeedCadence {
     private long lastClosed = NEVER;
     private Session scheduled = Session.REGULAR;
     private long silence;
-    private boolean delayed;
+    private long sessionSilence;
+    private int barMinutes;
 
     /** A part of the trading day. */
     public enum Session {
@@ -61,7 +64,7 @@ public final class FeedCadence {
     /** Records when the latest live tick arrived, and the latest event time of all states. */
     void ticked(long arrivalMillis, long eventTime) {
         arrival = arrivalMillis;
-        if (eventTime - lastTick > UPDATE_MILLIS) {
+        if (Math.abs(eventTime - lastTick) > UPDATE_MILLIS) {
             checkedSecond = NEVER;
         }
         lastTick = eventTime;
@@ -82,21 +85,39 @@ public final class FeedCadence {
         tolerance = sorted[GAPS - RANK] * 3 / 2 + JITTER_MILLIS;
     }
 
-    /** Advances the clocks. Call it about once a second or more often. */
-    public void refresh(TradingCalendar calendar, long nowMillis, long timeOfDay) {
-        if (checkedSecond != timeOfDay / 1_000) {
+    /** Advances the clocks. Returns whether it read the calendar, as it does once a second and after a time jump. */
+    boolean refresh(TradingCalendar calendar, long nowMillis, long timeOfDay) {
+        boolean isDue = checkedSecond != timeOfDay / 1_000;
+        if (isDue) {
             checkedSecond = timeOfDay / 1_000;
             scheduled = scheduled(calendar, Instant.ofEpochMilli(timeOfDay));
-            dayStart = lastTick == NEVER
-                    ? 0
-                    : calendar.day(Instant.ofEpochMilli(lastTick)).start().toEpochMilli();
+            dayStart = lastTick == NEVER ? 0 : tradingDateStart(calendar, lastTick);
         }
         if (scheduled != Session.REGULAR) {
             lastClosed = nowMillis;
         }
         // After a restart, only the restored states tell when the feed last ticked.
         silence = arrival == NEVER ? timeOfDay - lastTick : nowMillis - arrival;
-        delayed = Math.min(silence, nowMillis - lastClosed) > tolerance;
+        sessionSilence = Math.min(silence, nowMillis - lastClosed);
+        return isDue;
+    }
+
+    /** The start of the latest date up to a time on which the market opens, within a month. */
+    static long tradingDateStart(TradingCalendar calendar, long time) {
+        LocalDate date = calendar.dateOf(Instant.ofEpochMilli(time));
+        for (int back = 0; back < 31 && !calendar.day(date).isOpen(); back++) {
+            date = date.minusDays(1);
+        }
+        return calendar.bounds(date).start().toEpochMilli();
+    }
+
+    void setBarMinutes(int minutes) {
+        barMinutes = minutes;
+    }
+
+    /** The feed's period: the shortest {@link StateDecimals#barMinutes} of the latest date. */
+    public int barMinutes() {
+        return barMinutes;
     }
 
     private static Session scheduled(TradingCalendar calendar, Instant time) {
@@ -114,16 +135,16 @@ public final class FeedCadence {
         return session;
     }
 
-    /** Whether an update is overdue. That is only possible in the regular session. */
+    /** Whether an update is overdue. That is only possible in the regular session, and for intraday data. */
     public boolean isDelayed() {
-        return delayed;
+        return barMinutes < StateDecimals.DAILY && sessionSilence > Math.max(tolerance, barMinutes * 90_000L);
     }
 
     public Session session() {
         return scheduled != Session.REGULAR && silence > EXTENDED_MILLIS ? Session.CLOSED : scheduled;
     }
 
-    /** The start of the latest tick's date, or 0. Older states still have the figures of an earlier day. */
+    /** The start of the latest tick's trading date, or 0. Older states still have the figures of an earlier day. */
     public long dayStart() {
         return dayStart;
     }

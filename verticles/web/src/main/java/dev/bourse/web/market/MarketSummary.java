@@ -50,8 +50,7 @@ public record MarketSummary(
             instruments++;
             long base = market.changeBase(slot);
             long last = market.value(slot, RowColumn.LAST);
-            boolean tradedToday =
-                    market.value(slot, RowColumn.TIME) >= market.cadence().dayStart();
+            boolean tradedToday = market.sessionTime(slot) >= market.cadence().dayStart();
             if (base > 0 && last != StateField.ABSENT && tradedToday) {
                 advancing += last > base ? 1 : 0;
                 declining += last < base ? 1 : 0;

@@ -1,5 +1,6 @@
 package dev.bourse.web.market;
 
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.Instrument;
@@ -25,6 +26,8 @@ public final class MarketView {
     private @Nullable NewestState[] states = new NewestState[0];
     private long version;
     private long trades;
+    private long staleBefore;
+
     private final FeedCadence cadence = new FeedCadence();
     private List<Company> companies = List.of();
     private CompanyIndex companyIndex = CompanyIndex.EMPTY;
@@ -59,9 +62,25 @@ public final class MarketView {
         return rows[slot * RowColumn.STRIDE + column.ordinal()];
     }
 
-    /** The base price of a row's daily change, or {@link StateField#ABSENT}. */
+    /** A time on the date that a row's session columns describe, or {@link StateField#ABSENT}. */
+    public long sessionTime(int slot) {
+        return StateDecimals.sessionTime(value(slot, RowColumn.TIME), value(slot, RowColumn.DECIMALS));
+    }
+
+    /** Whether an instrument has not traded in the market's latest regular session or since. */
+    public boolean isStale(int slot) {
+        return sessionTime(slot) < staleBefore;
+    }
+
+    /** See {@link StateDecimals#barMinutes}. */
+    public int barMinutes(int slot) {
+        return StateDecimals.barMinutes(value(slot, RowColumn.DECIMALS));
+    }
+
+    /** The base price of a row's daily change, or {@link StateField#ABSENT}. A stale row has no change. */
     public long changeBase(int slot) {
-        return StateField.changeBase(value(slot, RowColumn.PREVIOUS_CLOSE), value(slot, RowColumn.OPEN));
+        long base = StateField.changeBase(value(slot, RowColumn.PREVIOUS_CLOSE), value(slot, RowColumn.OPEN));
+        return isStale(slot) ? StateField.ABSENT : base;
     }
 
     /** The decimals of a row. */
@@ -89,6 +108,42 @@ public final class MarketView {
 
     public FeedCadence cadence() {
         return cadence;
+    }
+
+    /** Finds the latest tick among all rows, because a correction can move it back. */
+    void updateCadence(long arrivalMillis) {
+        long latest = FeedCadence.NEVER;
+        for (int slot = 0; slot < versions.length; slot++) {
+            latest = sessionTime(slot) > latest && !isDerived(slot) ? sessionTime(slot) : latest;
+        }
+        cadence.ticked(arrivalMillis, latest);
+    }
+
+    /** Advances the clocks, and finds the feed's period and the stale rows. */
+    public void refresh(TradingCalendar calendar, long nowMillis, long timeOfDay) {
+        if (!cadence.refresh(calendar, nowMillis, timeOfDay)) {
+            return;
+        }
+        int shortest = cadence.lastTick().isPresent() ? StateDecimals.DAILY : 0;
+        boolean hasOpened = false;
+        for (int slot = 0; slot < versions.length; slot++) {
+            if (sessionTime(slot) >= cadence.dayStart() && !isDerived(slot)) {
+                shortest = Math.min(shortest, barMinutes(slot));
+                hasOpened |= value(slot, RowColumn.OPEN) != StateField.ABSENT;
+            }
+        }
+        cadence.setBarMinutes(shortest);
+        long start = hasOpened ? cadence.dayStart() : FeedCadence.tradingDateStart(calendar, cadence.dayStart() - 1);
+        for (int slot = 0; start != staleBefore && slot < versions.length; slot++) {
+            if (isStale(slot) != (sessionTime(slot) < start)) {
+                versions[slot] = ++version;
+            }
+        }
+        staleBefore = start;
+    }
+
+    private boolean isDerived(int slot) {
+        return Instrument.isDerived(instruments.instrument(slot).symbol());
     }
 
     public List<Company> companies() {
@@ -135,7 +190,7 @@ public final class MarketView {
     private void countTrades(int slot, long inSession) {
         long before = value(slot, RowColumn.TRADES);
         boolean known = before != StateField.ABSENT && inSession != StateField.ABSENT;
-        if (known && !Instrument.isDerived(instruments.instrument(slot).symbol())) {
+        if (known && !isDerived(slot)) {
             // The number falls when a session begins, and when a new owner replays ticks.
             trades += Math.max(0, inSession - before);
         }

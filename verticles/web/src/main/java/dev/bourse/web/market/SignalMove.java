@@ -6,6 +6,7 @@ import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
 import dev.bourse.market.message.SignalReason;
+import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What the market did at a signal. Each engine has its own idea of strength, so signals are compared by this instead.
  *
  * @param price at the signal
- * @param change of the price in the last five minutes, as a fraction
+ * @param change of the price in the last five minutes or the latest bar, whichever is longer, as a fraction
  * @param volume how many times the usual volume has traded, at least 1
  */
 record SignalMove(double price, double change, double volume) {
@@ -37,9 +38,10 @@ record SignalMove(double price, double change, double volume) {
     /** Null if the price has hardly moved, if it has moved against the signal, or if that is not known. */
     static @Nullable SignalMove of(Signal signal, MarketView market, int slot) {
         NewestState state = market.state(slot);
+        boolean isDaily = market.barMinutes(slot) == StateDecimals.DAILY;
         if (state == null
                 || Math.abs(value(state, StateField.TIME) - signal.cause().time()) > MAX_AGE_MILLIS
-                || value(state, StateField.CHANGE_5M) == StateField.ABSENT) {
+                || (!isDaily && value(state, StateField.CHANGE_5M) == StateField.ABSENT)) {
             return null;
         }
         Instrument instrument = market.instruments().instrument(slot);
@@ -47,7 +49,9 @@ record SignalMove(double price, double change, double volume) {
         Signal.Input own = SignalPrice.of(signal);
         double last = decimal(value(state, StateField.LAST), scale.price());
         double price = own == null || own.value() == StateField.ABSENT ? last : decimal(own.value(), own.decimals());
-        double before = last / (1 + value(state, StateField.CHANGE_5M) / WHOLE);
+        double before = isDaily
+                ? decimal(market.changeBase(slot), scale.price())
+                : last / (1 + value(state, StateField.CHANGE_5M) / WHOLE);
         if (!(before > 0 && Double.isFinite(before))) {
             return null;
         }
@@ -59,7 +63,7 @@ record SignalMove(double price, double change, double volume) {
         if (direction * (price - before) <= noise || direction * (price - origin(signal, before)) <= noise) {
             return null;
         }
-        double volume = value(state, StateField.RELATIVE_VOLUME) / WHOLE;
+        double volume = value(state, isDaily ? StateField.SESSION_RELATIVE_VOLUME : StateField.RELATIVE_VOLUME) / WHOLE;
         return new SignalMove(price, price / before - 1, Math.clamp(volume, 1, MAX_VOLUME));
     }
 
@@ -93,8 +97,8 @@ record SignalMove(double price, double change, double volume) {
     }
 
     /**
-     * Whether both ends of the move are within the range of the minute bars around it. Bars reflect cancels and
-     * corrections, so this is false if the move began or ended at a trade that no longer stands.
+     * Whether both ends of the move are within the range of the bars around it. Bars reflect cancels and corrections,
+     * so this is false if the move began or ended at a trade that no longer stands.
      *
      * @param time of the signal
      * @param bars oldest first
@@ -106,13 +110,13 @@ record SignalMove(double price, double change, double volume) {
             if (bar.prices().isPresent() && bar.start() / 1_000 < time + MAX_AGE_MILLIS) {
                 low = Math.min(low, bar.prices().get().low().doubleValue());
                 high = Math.max(high, bar.prices().get().high().doubleValue());
-                if (bar.start() / 1_000 <= time - SPAN_MILLIS) {
+                if (bar.start() / 1_000 <= time - SPAN_MILLIS && bar.end() / 1_000 <= time) {
                     break;
                 }
             }
         }
         if (low > high) {
-            // A feed of daily bars has no minute bars that could contradict the move.
+            // There are no bars that could contradict the move.
             return true;
         }
         double before = price / (1 + change);

@@ -4,6 +4,7 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateDecimals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -76,7 +77,7 @@ public final class SignalRanking {
      * An event.
      *
      * @param signal its strongest signal
-     * @param change of the price in five minutes, in basis points
+     * @param change of the price in five minutes or one longer bar, in basis points
      * @param engines all that have reported it
      */
     public record Row(Signal signal, long change, List<String> engines, Optional<String> headline) {}
@@ -192,7 +193,9 @@ public final class SignalRanking {
         }
         publish();
         for (Event event : List.copyOf(shown)) {
-            verify(event, market.version(instruments.slot(event.signal.instrument())));
+            int slot = instruments.slot(event.signal.instrument());
+            boolean isDaily = market.barMinutes(slot) == StateDecimals.DAILY;
+            verify(event, market.version(slot), isDaily ? BarSize.DAY : BarSize.MINUTE);
         }
     }
 
@@ -207,12 +210,12 @@ public final class SignalRanking {
     }
 
     /** Drops an event if its trade was cancelled or corrected. Either changes the version of the instrument's row. */
-    private void verify(Event event, long rowVersion) {
+    private void verify(Event event, long rowVersion, BarSize period) {
         if (event.verifiedVersion == rowVersion) {
             return;
         }
         Signal signal = event.signal;
-        bars.latest(signal.instrument(), BarSize.MINUTE, VERIFIED_BARS, latest -> {
+        bars.latest(signal.instrument(), period, VERIFIED_BARS, latest -> {
             event.verifiedVersion = rowVersion;
             if (event.signal.equals(signal)
                     && !event.move.isConfirmedBy(latest, signal.cause().time())) {

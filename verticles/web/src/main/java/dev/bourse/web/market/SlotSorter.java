@@ -25,9 +25,9 @@ final class SlotSorter {
         sort(slots, 0, slots.length);
     }
 
-    /** Rows without a tick have the largest key in both directions. */
+    /** Rows without a current value have the largest key in both directions. */
     private static long key(MarketView market, int slot, Sort sort, boolean descending) {
-        if (!market.hasTick(slot)) {
+        if (!market.hasTick(slot) || (market.isStale(slot) && (sort == Sort.CHANGE || sort == Sort.VOLUME))) {
             return Long.MAX_VALUE;
         }
         long key = sort.key(market, slot);

@@ -58,7 +58,7 @@ public enum Sort {
         long key = last == null || volume == null
                 ? 0
                 : ordered(last.multiply(volume).abs());
-        return market.value(slot, RowColumn.TIME) < market.cadence().dayStart() ? key - (Long.MAX_VALUE - 1) : key;
+        return market.sessionTime(slot) < market.cadence().dayStart() ? key - (Long.MAX_VALUE - 1) : key;
     }
 
     private static long change(long base, long last) {

@@ -30,11 +30,6 @@ import org.jspecify.annotations.Nullable;
  * state, in the order of their symbols, and none for derived topics. Used by one thread.
  */
 final class ScanTable {
-    private static final List<StateField> EXTENDED_HOURS = List.of(
-            StateField.PREMARKET_PRICE,
-            StateField.PREMARKET_VOLUME,
-            StateField.POSTMARKET_PRICE,
-            StateField.POSTMARKET_VOLUME);
 
     private final Map<String, double[]> values = new HashMap<>();
     private StateLayout layout = new StateLayout(List.of());
@@ -77,6 +72,11 @@ final class ScanTable {
             if (state != null && !Instrument.isDerived(instrument.symbol())) {
                 rows[slot] = size;
                 add(instrument, state);
+                if (market.isStale(slot)) {
+                    clear(records[size - 1], StateField.SESSION_OPEN, StateField.AVERAGE_SESSION);
+                    clear(records[size - 1], StateField.PREVIOUS_CLOSE, StateField.CHANGE_5M);
+                    clear(records[size - 1], StateField.SESSION_CLOSE, StateField.POSTMARKET_VOLUME);
+                }
             }
         }
         separateDays(market.cadence().dayStart());
@@ -88,14 +88,19 @@ final class ScanTable {
         boolean hasPremarket = false;
         for (int row = 0; row < size; row++) {
             long[] record = records[row];
-            if (record[StateField.TIME.ordinal()] < dayStart) {
-                EXTENDED_HOURS.forEach(field -> record[field.ordinal()] = StateField.ABSENT);
+            if (StateDecimals.sessionTime(record[StateField.TIME.ordinal()], record[StateField.DECIMALS.ordinal()])
+                    < dayStart) {
+                clear(record, StateField.PREMARKET_PRICE, StateField.POSTMARKET_VOLUME);
             } else {
                 hasOpened |= record[StateField.SESSION_OPEN.ordinal()] != StateField.ABSENT;
                 hasPremarket |= record[StateField.PREMARKET_VOLUME.ordinal()] != StateField.ABSENT;
             }
         }
         isPremarket = hasPremarket && !hasOpened;
+    }
+
+    private static void clear(long[] record, StateField first, StateField last) {
+        Arrays.fill(record, first.ordinal(), last.ordinal() + 1, StateField.ABSENT);
     }
 
     /** The volume column for a scan that names no other column. */

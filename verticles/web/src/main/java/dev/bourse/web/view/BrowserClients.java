@@ -215,7 +215,7 @@ public final class BrowserClients {
 
     /** Serves the groups whose turn has come since the last call. Call it {@link #TURNS} times in each interval. */
     public void tick(long nowMillis, long timeOfDayMillis) {
-        timing.calendar().ifPresent(calendar -> market.cadence().refresh(calendar, nowMillis, timeOfDayMillis));
+        timing.calendar().ifPresent(calendar -> market.refresh(calendar, nowMillis, timeOfDayMillis));
         writer.refresh(nowMillis, timeOfDayMillis);
         long current = nowMillis * TURNS / timing.frame();
         for (long turn = Math.max(lastTurn, current - TURNS) + 1; turn <= current; turn++) {

@@ -191,6 +191,7 @@ final class FramePartCache {
                         .replace('_', '-'));
         market.cadence().lastTick().ifPresent(time -> out.field("lastTick").number(time));
         out.field("dayStart").number(market.cadence().dayStart());
+        out.field("barMinutes").number(market.cadence().barMinutes());
         out.field("companiesHash").number(market.companiesHash());
         return out.end('}').copy();
     }

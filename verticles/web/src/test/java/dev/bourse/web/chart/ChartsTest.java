@@ -113,6 +113,27 @@ class ChartsTest {
         assertThat(charts.due(5_000)).isEmpty();
     }
 
+    @Test
+    void aCorrectionRestartsTheChartOfABarFeedButANewBarDoesNot() {
+        Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, List.of());
+        List<Boolean> restarts = new ArrayList<>();
+        for (long time : new long[] {59_999, 119_999, 119_999, 59_999, 179_999}) {
+            long seen = chart.version();
+            updates.live(
+                    new StateBatches()
+                            .state(1, 0, time, 100)
+                            .session(60_000, 86_400_000)
+                            .numbered(restarts.size()),
+                    0);
+            updates.drainTo(market, log);
+            BarRequest request = charts.due(1_000L * restarts.size()).getFirst();
+            assertThat(request.limit()).isEqualTo(Chart.BARS);
+            charts.answered(request, bars(0, 1), List.of());
+            restarts.add(chart.restartedAfter(seen));
+        }
+        assertThat(restarts).containsExactly(false, false, true, true, false);
+    }
+
     private Instrument instrument(int slot) {
         return market.instruments().instrument(slot);
     }

@@ -145,4 +145,14 @@ class ConflatingBufferTest {
     private static BatchHeader header(long epoch) {
         return new BatchHeader(0, epoch, 1, 0, 1, 1);
     }
+
+    @Test
+    void aLaterBatchRestatesAnInstrumentWithTheSameSequenceButAnOlderResponseDoesNot() {
+        updates.live(new StateBatches().state(1, 0, 20, 101).numbered(1), 0);
+        updates.live(new StateBatches().state(1, 0, 10, 102).numbered(2), 0);
+        updates.latest(new StateBatches().state(1, 0, 20, 101).numbered(1));
+        updates.drainTo(market, log);
+        assertThat(market.value(1, RowColumn.LAST)).isEqualTo(102);
+        assertThat(market.cadence().lastTick()).hasValue(10);
+    }
 }

@@ -3,6 +3,7 @@ package dev.bourse.web.market;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.message.StateDecimals;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,5 +86,13 @@ class FeedCadenceTest {
         now = tick.toEpochMilli();
         assertThat(updates(1, seconds)).isZero();
         assertThat(cadence.session()).isEqualTo(session);
+    }
+
+    @Test
+    void hourlyBarsAreDelayedAfterNinetyMinutesAndDailyBarsNever() {
+        cadence.setBarMinutes(60);
+        assertThat(updates(1, 5_401)).isOne();
+        cadence.setBarMinutes(StateDecimals.DAILY);
+        assertThat(updates(1, 86_400)).isZero();
     }
 }

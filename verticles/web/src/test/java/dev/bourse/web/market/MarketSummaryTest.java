@@ -22,7 +22,7 @@ class MarketSummaryTest {
                         .batch(),
                 0);
         updates.drainTo(market, log);
-        market.cadence().refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, DAY);
+        market.refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, DAY);
 
         MarketSummary summary = MarketSummary.of(market);
 

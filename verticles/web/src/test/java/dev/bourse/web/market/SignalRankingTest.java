@@ -199,4 +199,23 @@ class SignalRankingTest {
         signal(2, "own", 1_010, 0);
         assertThat(after(5_000)).containsExactly("S2");
     }
+
+    @Test
+    void aDailyBarMovesFromThePreviousClose() {
+        long day = 86_400_000;
+        updates.live(
+                new StateBatches()
+                        .state(1, 1, day - 1, 10_320)
+                        .previousClose(8_000)
+                        .session(day, day)
+                        .batch(),
+                0);
+        updates.drainTo(market, log);
+        log.append(
+                new Signal(1, "S1", new Signal.Source("own", "1"), "UP", 0, new Signal.Cause(1, day - 1), List.of()),
+                market);
+
+        assertThat(after(0)).containsExactly("S1");
+        assertThat(log.ranking().rows().getFirst().change()).isEqualTo(2_900);
+    }
 }

@@ -64,7 +64,7 @@ class SortedRowsCacheTest {
         given(new StateBatches().state(0, 800, 5, 100).state(1, 900, 5, 100));
         given(new StateBatches().state(2, 1, today, 100).beforeTheOpen());
         given(new StateBatches().state(3, 2, today, 100).beforeTheOpen());
-        market.cadence().refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, today);
+        market.refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, today);
 
         assertThat(symbols(sortedRowsCache.acquire(new RowQuery("", Sort.TURNOVER, true), 0)))
                 .containsExactly("S00003", "S00002", "S00001", "S00000");

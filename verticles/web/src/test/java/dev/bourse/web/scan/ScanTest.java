@@ -88,7 +88,7 @@ class ScanTest {
         StateBatches states = new StateBatches().state(0, 50, 95_000, 12_000).beforeTheOpen();
         updates.live(states.state(1, 50, 90_000_000, 12_000).beforeTheOpen().batch(), 0);
         updates.drainTo(market, log);
-        market.cadence().refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, 90_000_000);
+        market.refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, 90_000_000);
 
         assertThat(((ScanResult.Matches) run("premarket_volume > 0", 10)).rows())
                 .map(ScanResult.Match::symbol)
@@ -233,5 +233,22 @@ class ScanTest {
     private List<String> symbols(Scan scan) {
         return ((ScanResult.Matches) rerun(scan, "ann"))
                 .rows().stream().map(ScanResult.Match::symbol).toList();
+    }
+
+    @Test
+    void aStaleInstrumentHasAPriceButNoSessionColumns() {
+        long later = 60 * 86_400_000L;
+        updates.live(
+                new StateBatches()
+                        .state(1, 50, later, 9_900)
+                        .previousClose(9_700)
+                        .batch(),
+                0);
+        updates.drainTo(market, log);
+        market.refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, later);
+
+        assertThat(symbols(start("change != 0 or gap != 0 or turnover > 0 or session_high > 0", "ann")))
+                .containsExactly("DOWN");
+        assertThat(symbols(start("last > 0", "ann"))).hasSize(4);
     }
 }

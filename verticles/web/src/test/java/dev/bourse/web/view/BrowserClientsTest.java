@@ -304,7 +304,7 @@ class BrowserClientsTest extends ClientsFixture {
             "summary":{"tradesPerSecond":30,"instruments":5000,"advancing":2,"declining":1,\
             "index":{"level":100253,"change":25},\
             "best":{"symbol":"S00000","change":125},"worst":{"symbol":"S00001","change":-50},\
-            "session":"regular","lastTick":60,"dayStart":0,"companiesHash":0}}\
+            "session":"regular","lastTick":60,"dayStart":0,"barMinutes":0,"companiesHash":0}}\
             """);
     }
 
