@@ -11,6 +11,11 @@ export function nameOfCode(symbol: string): string {
   return (/^\d|\d{4}/.test(symbol) && named.value.get(symbol)?.name) || '';
 }
 
+/** The same in at most 12 characters, so that one long name does not push out a whole column. */
+export function briefName(symbol: string): string {
+  return nameOfCode(symbol).replace(/^(.{11}).{2,}/u, '$1…');
+}
+
 /** `AAPL`, or `005930 Samsung Electronics`. */
 export function symbolLabel(symbol: string): string {
   return `${symbol} ${nameOfCode(symbol)}`.trimEnd();

@@ -20,7 +20,7 @@ import { completions, type Completion } from './completion.ts';
 import { alertIdOf, MAX_SCANS, ownScans, type NamedScan } from './scans.ts';
 
 const EXAMPLE = 'change >= 2% and relative_volume >= 300% order by change desc';
-const DAILY_EXAMPLE = 'rsi_14_1d < 40 and last > sma_200_1d order by rsi_14_1d';
+const DAILY_EXAMPLE = 'rsi_14_1d < 50 and last > sma_200_1d order by turnover desc';
 /** The server gets the text when the user has stopped typing for this long. */
 const TYPED_AFTER = 300;
 const PREVIEW_ROWS = 5;

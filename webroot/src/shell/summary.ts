@@ -1,5 +1,5 @@
 import { html, nothing, render } from 'lit';
-import { nameOfCode } from '../companies.ts';
+import { briefName } from '../companies.ts';
 import { formatPercent, formatPlain, formatScaled, wayOf } from '../format/number.ts';
 import type { Summary } from '../frame/wire.ts';
 import { inTurn } from '../kit/schedule.ts';
@@ -39,7 +39,7 @@ function mover(label: string, stock: Summary['best']): unknown {
     class="summary-figure wide"
     @click=${() => stock && mainGroup.send({ symbol: stock.symbol })}
   >
-    ${label} <span>${stock ? html`${nameOfCode(stock.symbol) || stock.symbol} ${change(stock)}` : '–'}</span>
+    ${label} <span>${stock ? html`${briefName(stock.symbol) || stock.symbol} ${change(stock)}` : '–'}</span>
   </button>`;
 }
 

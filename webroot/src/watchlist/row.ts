@@ -1,3 +1,4 @@
+import { briefName } from '../companies.ts';
 import { formatAligned, formatBrief, formatCompact, formatPercent, wayOf, PADDED_DECIMALS } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
@@ -72,7 +73,7 @@ export class MarketRow implements RowView {
       COLUMN_IDS.forEach((id) => this.put(id, symbol !== '' && id === 'last' ? NOTHING : ''));
     }
     this.put('symbol', symbol);
-    this.put('name', company?.name ?? '');
+    this.put('name', briefName(symbol) || (company?.name ?? ''));
     this.put('sector', company?.sector ?? '');
     this.list.fit('symbol', symbol);
   }

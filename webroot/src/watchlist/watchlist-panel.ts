@@ -1,5 +1,6 @@
 import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { briefName } from '../companies.ts';
 import { formatPlain } from '../format/number.ts';
 import { LONGEST_SEARCH, MAX_ROWS, type RowQuery } from '../frame/wire.ts';
 import { icon } from '../kit/controls.ts';
@@ -101,8 +102,8 @@ class Watchlist implements RowContext {
     this.order.watch(() => this.rewind());
     companies.watch(
       (all) =>
-        all.forEach(({ name, sector }) => {
-          this.fit('name', name);
+        all.forEach(({ symbol, name, sector }) => {
+          this.fit('name', briefName(symbol) || name);
           this.fit('sector', sector);
         }),
       this.panel.closed,

@@ -53,10 +53,13 @@ class BridgeIT {
         assertThat(window.encode()).isEqualTo("[[10,\"S00010\",2,0],[11,\"S00011\",2,0]]");
         cluster.publish(11, 7, 12_345);
         JsonObject frame = browser.frame(body -> body.encode().contains("12345"));
-        assertThat(frame.getJsonArray("rows").getJsonArray(0).getInteger(0)).isEqualTo(11);
+        assertThat(frame.getJsonArray("rows").encode())
+                .as("the tick begins a new day, so row 10 loses its previous close")
+                .matches("\\[\\[10,.*,null],\\[11,.*");
         // A frame is counted after it was sent, so the first one is counted before the second one arrives.
         cluster.publish(11, 8, 12_346);
-        browser.frame(body -> body.encode().contains("12346"));
+        frame = browser.frame(body -> body.encode().contains("12346"));
+        assertThat(frame.getJsonArray("rows").getJsonArray(0).getInteger(0)).isEqualTo(11);
         assertThat(cluster.count("hop web.frame")).isPositive();
     }
 

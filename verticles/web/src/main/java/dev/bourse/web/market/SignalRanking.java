@@ -177,6 +177,7 @@ public final class SignalRanking {
         measureEarly(market);
         events.values()
                 .removeIf(event -> instruments.slot(event.signal.instrument()) < 0
+                        || market.isStale(instruments.slot(event.signal.instrument()))
                         || marketTime - event.signal.cause().time() > KEPT_MILLIS);
         shown.removeIf(event -> !event.equals(events.get(event.signal.instrument())));
         for (Event event : events.values()) {

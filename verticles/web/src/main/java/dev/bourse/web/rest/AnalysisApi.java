@@ -358,13 +358,15 @@ public final class AnalysisApi {
         Future<JsonObject> state = owners.state(instrument.id());
         Future<List<Signal>> newest = owners.signals(instrument.id(), Optional.empty(), true, SIGNALS_OF_STATE)
                 .map(batch -> newestOfEachEngine(batch.signals()));
-        return state.compose(answer -> newest.map(newestSignals ->
-                StateDocument.of(instrument, answer, newestSignals, index()).json()));
+        return state.compose(answer ->
+                newest.map(newestSignals -> StateDocument.of(instrument, answer, newestSignals, index(instrument))
+                        .json()));
     }
 
-    private @Nullable BigDecimal index() {
+    private @Nullable BigDecimal index(Instrument compared) {
+        int own = market.instruments().slot(compared.id());
         int slot = market.instruments().slot(Instrument.INDEX);
-        return slot < 0 ? null : market.decimal(slot, RowColumn.LAST);
+        return slot < 0 || own < 0 || market.isStale(own) ? null : market.decimal(slot, RowColumn.LAST);
     }
 
     private Future<JsonObject> candles(Vertx vertx, ApiRequest request) {
