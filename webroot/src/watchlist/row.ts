@@ -1,10 +1,11 @@
+import { briefName } from '../companies.ts';
 import { formatAligned, formatBrief, formatCompact, formatPercent, wayOf, PADDED_DECIMALS } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import type { MarketWindow } from '../frame/market.ts';
 import { make, TextCell } from '../kit/dom.ts';
 import { lastPrice } from '../shell/last-price.ts';
-import { companies } from '../shell/services.ts';
+import { companies, formatFeedTime, isDaily } from '../shell/services.ts';
 import { COLUMN_IDS, type ColumnId, type Widths } from './columns.ts';
 import type { Ranking } from './ranking.ts';
 import type { RowView } from './virtual-list.ts';
@@ -72,7 +73,7 @@ export class MarketRow implements RowView {
       COLUMN_IDS.forEach((id) => this.put(id, symbol !== '' && id === 'last' ? NOTHING : ''));
     }
     this.put('symbol', symbol);
-    this.put('name', company?.name ?? '');
+    this.put('name', briefName(symbol) || (company?.name ?? ''));
     this.put('sector', company?.sector ?? '');
     this.list.fit('symbol', symbol);
   }
@@ -81,7 +82,7 @@ export class MarketRow implements RowView {
     const { columns, priceDecimals: maxDecimals } = market;
     const at = (column: ArrayLike<number>): number => column[place] as number;
     const last = lastPrice(market, place);
-    const stamp = `${at(columns.version)} ${last} ${maxDecimals}`;
+    const stamp = `${at(columns.version)} ${last} ${maxDecimals} ${isDaily()}`;
     if (stamp === this.stamp) {
       return;
     }
@@ -98,7 +99,9 @@ export class MarketRow implements RowView {
     this.list.fit('last', price);
     this.list.fit('change', change);
     if ('time' in this.widths) {
-      this.put('time', formatClock(at(columns.time)));
+      const time = formatFeedTime(at(columns.time), change === NOTHING ? undefined : formatClock);
+      this.put('time', time);
+      this.list.fit('time', time);
     }
     if ('signal' in this.widths) {
       const text = signal ? `${sign(directionOf(signal))} ${humanise(signal)}` : '';
