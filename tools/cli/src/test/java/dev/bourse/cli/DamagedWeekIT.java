@@ -109,7 +109,7 @@ class DamagedWeekIT {
                 line("split", symbol, "2013-10-09", "'newShares':1,'oldShares':10"), line("delete", symbol, "2013-10-09", "'of':'split'"),
                 line("dividend", symbol, "2013-10-11", "'amount':1"), line("delete", symbol, "2013-10-11", "'of':'dividend'"),
                 new Row("2013-10-10", sample.values).json(symbol), line("delete", symbol, "2013-10-10", "'of':'bar','period':'1d'"),
-                new Row("2013-10-14T14:00:00Z", sample.values).json(symbol), line("delete", symbol, "2013-10-14T14:00:00Z", "'of':'bar','period':'1m'")))
+                new Row("2013-10-11T14:07:00Z", sample.values).json(symbol), line("delete", symbol, "2013-10-11T14:07:00Z", "'of':'bar','period':'1m'")))
                 .forEach((wrong, repair) -> {
                     if (random.nextBoolean()) {
                         first.add(random.nextInt(first.size()), wrong);

@@ -37,7 +37,7 @@ final class WarmStart {
     private static final DeliveryOptions TIMEOUT = new DeliveryOptions().setSendTimeout(5_000);
     private static final long BUSY_MILLIS = 25;
     private static final long RETRY_MILLIS = 10_000;
-    /** Corrections delay a feed by at most this long in each minute. */
+    /** Corrections delay a feed by at most this long in each minute, and not at all if they need several requests. */
     private static final long CORRECTION_WAIT_MILLIS = 3_000;
 
     private static final long MINUTE_MILLIS = 60_000;
@@ -144,7 +144,7 @@ final class WarmStart {
             progressAt = now;
         } else if (now < retryAt || (!busy && now - progressAt > RETRY_MILLIS)) {
             releaseAll();
-        } else if (waitedMillis > CORRECTION_WAIT_MILLIS && waits.contains(Wait.CORRECTION)) {
+        } else if ((waitedMillis > CORRECTION_WAIT_MILLIS && waits.contains(Wait.CORRECTION)) || active.stream().mapToInt(pipeline -> queue(pipeline).corrections()).sum() > MAX_INSTRUMENTS) {
             active.forEach(pipeline -> queue(pipeline).releaseCorrections());
             active.forEach(this::resume);
         }

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param barLength the length of all bars
  * @param barTime which moment of a bar its time is
  * @param calendar gives the start of a date without a time, if no zone is set
+ * @param sparseMillis the length of bars that have a time of day and are too few to show their spacing, or 0 to guess
  */
 public record ReadHints(
         Map<ColumnRole, String> columns,
@@ -30,7 +31,11 @@ public record ReadHints(
         Optional<DecimalMark> decimalMark,
         Optional<BarSize> barLength,
         Optional<BarStamp> barTime,
-        TradingCalendar calendar) {
+        TradingCalendar calendar, long sparseMillis) {
+/** The same hints with another {@link #sparseMillis}. */
+public ReadHints withSparseMillis(long millis) { return new ReadHints(columns, symbol, zone, date, timeUnit, dateOrder, decimalMark, barLength, barTime, calendar, millis); }
+
+
 
     /** Whether the time in the row of a bar is its start or its end. */
     public enum BarStamp {

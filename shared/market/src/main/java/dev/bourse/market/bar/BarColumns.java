@@ -19,6 +19,7 @@ public final class BarColumns extends AbstractList<BarRecord> implements RandomA
 
     private final long[][] columns = new long[WIDTH][1];
     private int size;
+private int expectedSize = 256;
 
     /** A record's components in their order, with its length in place of its end. */
     public static long[] row(BarRecord bar) {
@@ -52,7 +53,7 @@ public final class BarColumns extends AbstractList<BarRecord> implements RandomA
                 if (column.length == 1 && column[0] == row[index]) {
                     continue;
                 }
-                columns[index] = Arrays.copyOf(column, size + size / 2 + 16);
+                columns[index] = Arrays.copyOf(column, Math.max(expectedSize, size + size / 2 + 1));
                 Arrays.fill(columns[index], column.length, size, column[0]);
             }
             columns[index][size] = row[index];
@@ -95,7 +96,8 @@ public final class BarColumns extends AbstractList<BarRecord> implements RandomA
     /** The bytes for {@link #decode}. */
     public static byte[] encode(List<BarRecord> records) {
         BarColumns bars = new BarColumns();
-        records.forEach(record -> bars.addRow(row(record)));
+        bars.expectedSize = records.size();
+records.forEach(record -> bars.addRow(row(record)));
         ByteBuffer out = ByteBuffer.allocate(MAX_VARINT_BYTES
                 * (1
                         + WIDTH

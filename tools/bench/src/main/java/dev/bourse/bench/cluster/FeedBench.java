@@ -5,6 +5,7 @@ import dev.bourse.bench.process.LauncherFlags;
 import dev.bourse.cli.Bourse;
 import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +43,9 @@ public final class FeedBench implements Callable<Integer> {
     private static final String CALENDAR = "--calendar=" + TradingCalendar.US_EQUITIES;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final String CLASSIFIED = "bourse_classification_states_total";
-    private static final int POLL_MILLIS = 25;
+    private static final String WARM_UPS = "bourse_data_warmups_total";
+private static final int SESSION_MINUTES = 390;
+private static final int POLL_MILLIS = 25;
     private static final int CLASSIFIED_SEED_BARS = 64;
 
     @Option(names = "--symbols", paramLabel = "N", description = "Number of symbols, up to about 7,000 per request.")
@@ -59,7 +63,10 @@ public final class FeedBench implements Callable<Integer> {
     @Option(names = "--heap", paramLabel = "SIZE", description = "Heap size of the service.")
     private String heap = "1g";
 
-    private final SplittableRandom random = new SplittableRandom(1);
+    @Option(names = "--minute-days", paramLabel = "N", description = "Number of days of historical minute bars per symbol.")
+private int minuteDays;
+
+private final SplittableRandom random = new SplittableRandom(1);
     private long[] cents = {};
 
     @Override
@@ -71,12 +78,18 @@ public final class FeedBench implements Callable<Integer> {
         Path folder = Files.createTempDirectory("bourse-feed");
         try (HttpClient http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            importHistory(folder);
+            importHistory(folder, days, false);
+if (minuteDays > 0) { importHistory(folder, minuteDays, true); }
             String address = "127.0.0.1:" + FreePorts.tcp();
-            GroupProcess service = start(folder, address);
+            long began = System.nanoTime();
+GroupProcess service = start(folder, address);
             try {
                 service.awaitUp();
-                measure(service, http, URI.create("http://" + address + "/v1/ticks"));
+                System.out.printf(Locale.ROOT, "startup: %.1f s%n", (System.nanoTime() - began) / 1e9);
+URI feed = URI.create("http://" + address + "/v1/ticks");
+measure(service, http, feed);
+measureScan(service, http);
+measureCorrection(service, http, feed);
             } finally {
                 service.kill();
             }
@@ -86,19 +99,23 @@ public final class FeedBench implements Callable<Integer> {
         return 0;
     }
 
-    private void importHistory(Path folder) throws IOException {
+    private void importHistory(Path folder, int count, boolean intraday) throws IOException {
         TradingCalendar calendar = TradingCalendar.of(TradingCalendar.US_EQUITIES);
         List<LocalDate> dates = Stream.iterate(calendar.dateOf(OPEN).minusDays(1), date -> date.minusDays(1))
                 .filter(date -> calendar.day(date).isOpen())
-                .limit(days)
+                .limit(count)
                 .toList();
-        Path file = folder.resolve("daily.csv");
+        Path file = folder.resolve("bars.csv");
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             out.write("date,symbol,open,high,low,close,volume\n");
             for (LocalDate date : dates.reversed()) {
-                for (int symbol = 0; symbol < symbols; symbol++) {
-                    out.write(date + ",S" + symbol + "," + String.join(",", nextBar(symbol, 40, 3_900_000)) + "\n");
-                }
+                Instant open = BarSize.SESSION.interval(calendar, calendar.bounds(date).start()).start();
+for (int minute = 0; minute < (intraday ? SESSION_MINUTES : 1); minute++) {
+    String time = intraday ? open.plusSeconds(60L * minute).toString() : date.toString();
+    for (int symbol = 0; symbol < symbols; symbol++) {
+        out.write(time + ",S" + symbol + "," + String.join(",", intraday ? nextBar(symbol, 800, 10_000) : nextBar(symbol, 40, 3_900_000)) + "\n");
+    }
+}
             }
         }
         long began = System.nanoTime();
@@ -114,8 +131,7 @@ public final class FeedBench implements Callable<Integer> {
         }
         System.out.printf(
                 Locale.ROOT,
-                "import: %,d daily bars in %.1f s%n",
-                (long) symbols * days,
+                "import: %,d bars in %.1f s%n", (long) symbols * count * (intraday ? SESSION_MINUTES : 1),
                 (System.nanoTime() - began) / 1e9);
     }
 
@@ -139,27 +155,11 @@ public final class FeedBench implements Callable<Integer> {
     private void measure(GroupProcess service, HttpClient http, URI feed) throws IOException, InterruptedException {
         long[] millis = new long[minutes];
         for (int minute = 0; minute < minutes; minute++) {
-            HttpRequest request = HttpRequest.newBuilder(feed)
-                    .timeout(TIMEOUT)
-                    .POST(HttpRequest.BodyPublishers.ofString(body(minute)))
-                    .build();
-            double bars = minute == 0 ? Math.min(days, CLASSIFIED_SEED_BARS) + 1 : 1;
-            double expected = service.metric(CLASSIFIED) + symbols * bars;
-            long began = System.nanoTime();
-            String receipt =
-                    http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-            if (!receipt.contains("\"accepted\":" + symbols + ",")) {
-                throw new IllegalStateException("minute " + minute + " was not accepted: " + receipt);
-            }
-            awaitClassified(service, expected, began);
-            millis[minute] = (System.nanoTime() - began) / 1_000_000;
+            millis[minute] = sendMinute(service, http, feed, minute);
             if (minute == 0) {
                 System.out.printf(
                         Locale.ROOT,
-                        "first minute: %.1f s, with %,d new symbols and %,.0f seed ticks%n",
-                        millis[0] / 1e3,
-                        symbols,
-                        service.metric("bourse_data_seed_ticks_total"));
+                        "first minute: %.1f s%n", millis[0] / 1e3);
             } else if (minute % 30 == 0) {
                 System.out.printf(Locale.ROOT, "minute %d: %d ms%n", minute, millis[minute]);
             }
@@ -180,12 +180,60 @@ public final class FeedBench implements Callable<Integer> {
                 heap);
     }
 
-    private static void awaitClassified(GroupProcess service, double expected, long began) {
+    /** Returns the milliseconds until the minute is classified. The first one waits for the warm start. */
+private long sendMinute(GroupProcess service, HttpClient http, URI feed, int minute) throws IOException, InterruptedException {
+    String body = body("1m", OPEN.toEpochMilli() + minute * 60_000L);
+    double expected = symbols + (minute == 0 ? (double) symbols * Math.min(days, CLASSIFIED_SEED_BARS) : service.metric(CLASSIFIED));
+    long began = System.nanoTime();
+    postBars(http, feed, body);
+    awaitClassified(service, expected, began);
+    return (System.nanoTime() - began) / 1_000_000;
+}
 
-        while (service.metric(CLASSIFIED) < expected) {
-            if (System.nanoTime() - began > TIMEOUT.toNanos()) {
-                throw new IllegalStateException("a minute was not classified within " + TIMEOUT);
-            }
+private void measureScan(GroupProcess service, HttpClient http) throws IOException, InterruptedException {
+    if (minutes + minuteDays * SESSION_MINUTES < SESSION_MINUTES) { return; }
+    URI checks = URI.create(service.awaitPage()).resolve("/v1/analysis/checks");
+    long began = System.nanoTime();
+    while (!post(http, checks, "{\"conditions\":[{\"type\":\"scan\",\"scan\":\"ema_200_1m > 0\"}]}").contains("[\"S")) {
+        requireInTime(began);
+        Pause.millis(10 * POLL_MILLIS);
+    }
+    System.out.printf(Locale.ROOT, "a new ema_200_1m: %.1f s%n", (System.nanoTime() - began) / 1e9);
+}
+
+/** Corrects the previous day's bar of every symbol, while minutes continue. */
+private void measureCorrection(GroupProcess service, HttpClient http, URI feed) throws IOException, InterruptedException {
+    String body = body("1d", Instant.parse("2025-05-30T00:00:00Z").toEpochMilli());
+    double expected = service.metric(WARM_UPS) + symbols;
+    long began = System.nanoTime();
+    postBars(http, feed, body);
+    List<Long> millis = new ArrayList<>();
+    // The last minute follows all warm-ups through the pipeline.
+    for (boolean logged = false; !logged; requireInTime(began)) {
+        Pause.millis(pause);
+        logged = service.metric(WARM_UPS) >= expected;
+        millis.add(sendMinute(service, http, feed, minutes + millis.size()));
+    }
+    System.out.printf(Locale.ROOT, "correction of every symbol: %.1f s, with minutes of %s ms meanwhile%n", (System.nanoTime() - began) / 1e9, millis);
+}
+
+private void postBars(HttpClient http, URI feed, String body) throws IOException, InterruptedException {
+    String receipt = post(http, feed, body);
+    if (!receipt.contains("\"accepted\":" + symbols + ",")) { throw new IllegalStateException("bars were not accepted: " + receipt); }
+}
+
+private static String post(HttpClient http, URI uri, String body) throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(uri).timeout(TIMEOUT).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)).build();
+    return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+}
+
+private static void requireInTime(long began) {
+    if (System.nanoTime() - began > TIMEOUT.toNanos()) { throw new IllegalStateException("a step did not finish within " + TIMEOUT); }
+}
+
+private static void awaitClassified(GroupProcess service, double expected, long began) {
+
+        while (service.metric(CLASSIFIED) < expected) { requireInTime(began);
             Pause.millis(POLL_MILLIS);
         }
     }
@@ -198,16 +246,15 @@ public final class FeedBench implements Callable<Integer> {
         return service.metric("jvm_memory_used_bytes{area=\"heap\"");
     }
 
-    private String body(int minute) {
+    private String body(String period, long start) {
         StringBuilder lines = new StringBuilder();
         for (int symbol = 0; symbol < symbols; symbol++) {
             List<String> bar = nextBar(symbol, 800, 10_000);
             lines.append("""
-                    {"kind":"bar","symbol":"S%s","timestamp":%s,"period":"1m",\
+                    {"kind":"bar","symbol":"S%s","timestamp":%s,"period":"%s",\
                     "open":%s,"high":%s,"low":%s,"close":%s,"volume":%s}
                     """.formatted(
-                            symbol,
-                            OPEN.toEpochMilli() + minute * 60_000L,
+                            symbol, start, period,
                             bar.get(0),
                             bar.get(1),
                             bar.get(2),

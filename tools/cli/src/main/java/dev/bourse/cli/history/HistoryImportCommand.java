@@ -83,10 +83,11 @@ final class HistoryImportCommand implements Callable<Integer> {
                         dates,
                         until == null ? 0 : dates.bounds(until).end().toEpochMilli() - 1);
                 InputReport report = new InputReport(history.imported(), command);
-                Recording recording = input.read(Map.of("calendar", calendar), report)) {
+                Recording recording = input.read(Map.of("calendar", calendar), target.storedPeriod(), report)) {
             int code = report.conclude(recording.report());
             recording.replay(tick -> add(target, recording.universe().byId(tick.instrument).orElseThrow(), tick));
-            print(target.finish(), dates, code == 0 ? "" : ", rejects in " + history.imported(), command.getOut());
+            if (!input.hasBarLength()) { target.requireSamePeriod(); }
+print(target.finish(), dates, code == 0 ? "" : ", rejects in " + history.imported(), command.getOut());
             return code;
         } catch (UncheckedIOException failure) {
             throw failure.getCause();

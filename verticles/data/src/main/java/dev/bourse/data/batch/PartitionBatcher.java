@@ -111,7 +111,7 @@ public final class PartitionBatcher {
     /** Adds a bar or a corporate action. Returns false if the feed must offer it again later. */
     public boolean offer(int instrument, BarRecord record, boolean isCorrection, long nowNanos) {
         shed = false;
-        if (warmUps.blocks(instrument, record.start(), isCorrection)) {
+        if (!inRecord && warmUps.blocks(instrument, record.start(), isCorrection)) {
             return false;
         }
         if (!inRecord && !makeRoom(nowNanos)) {

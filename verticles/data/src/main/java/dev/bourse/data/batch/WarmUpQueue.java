@@ -102,7 +102,10 @@ public void mode(Mode next) {
         return !corrections.isEmpty();
     }
 
-    /** Whether warm-ups are waiting to be logged. */
+    /** The number of instruments with such a correction. */
+public int corrections() { return corrections.size(); }
+
+/** Whether warm-ups are waiting to be logged. */
     public boolean hasQueued() {
         return !queued.isEmpty();
     }

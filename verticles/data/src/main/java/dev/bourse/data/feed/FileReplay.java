@@ -2,9 +2,12 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.feed.TickIntake.Result;
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.tick.LiveTick;
 import dev.bourse.data.tick.TickBlock;
 import dev.bourse.files.Recording;
 import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.RegularHours;
+import dev.bourse.market.calendar.TradingCalendar;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,6 +31,7 @@ final class FileReplay {
     private final FeedContext context;
     private final Recording recording;
     private final ReplayPace pace;
+private final RegularHours hours;
     private final Map<Integer, FeedPosition> after = new HashMap<>();
     private @Nullable TickBlock block;
     private Runnable afterBlock = () -> {};
@@ -39,7 +43,8 @@ final class FileReplay {
     private boolean done;
     private volatile @Nullable String failure;
 
-    FileReplay(FeedContext context, Recording recording, ReplayPace pace) {
+    FileReplay(FeedContext context, Recording recording, ReplayPace pace, TradingCalendar calendar) {
+this.hours = new RegularHours(calendar);
         this.context = context;
         this.recording = recording;
         this.pace = pace;
@@ -149,7 +154,7 @@ final class FileReplay {
                 return false;
             }
             BarRecord record = current.record(index);
-Result result = record != null ? context.intake().offer(instrument, record) : context.intake()
+Result result = record != null ? offer(instrument, record) : context.intake()
                     .offer(instrument, 1, tickTime, current.price(index), current.size(index), current.flags(index));
             if (result == Result.FULL) {
                 return false;
@@ -160,7 +165,13 @@ Result result = record != null ? context.intake().offer(instrument, record) : co
         return true;
     }
 
-    private static boolean isProcessed(FeedPosition processed, long tickTime, long tickPart) {
+    /** Data version 4 has no dividends. */
+private Result offer(int instrument, BarRecord record) {
+    LiveTick tick = LiveTick.of(recording.universe().byId(instrument).orElseThrow(), record, hours);
+    return tick == null ? Result.ACCEPTED : context.intake().offer(tick);
+}
+
+private static boolean isProcessed(FeedPosition processed, long tickTime, long tickPart) {
         long last = processed.mark(TIME);
         return tickTime < last || (tickTime == last && tickPart <= processed.mark(PART));
     }

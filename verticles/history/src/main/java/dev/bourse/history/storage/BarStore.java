@@ -148,10 +148,7 @@ public final class BarStore implements AutoCloseable {
         for (Path text : bars) {
             execute("INSERT INTO staged SELECT DISTINCT " + BarSql.COLUMNS + " FROM ("
                     + HistorySql.journals(HistoryTable.NEW_BARS, List.of(text.toString()), false) + ")");
-            commit();
-            Files.delete(text);
-        }
-        return ticks.size() + bars.size();
+            commit(); locked(() -> Files.delete(text)); } return ticks.size() + bars.size();
     }
 
     private List<Path> journals(HistoryTable table, long segment) {
@@ -249,10 +246,7 @@ public final class BarStore implements AutoCloseable {
     }
 
     private List<String[]> stagedPartitions() throws SQLException {
-        if (appender != null) {
-            appender.close();
-            appender = null;
-        }
+        
         return texts(
                         "SELECT if(intraday, '%s ' || day, '%s ' || date_trunc('year', day)::DATE) AS name FROM (SELECT DISTINCT time::DATE AS day, %s AS intraday FROM staged) GROUP BY name ORDER BY name"
                                 .formatted(BarSql.INTRADAY, BarSql.DATED, BarSql.is(Kind.INTRADAY)))
@@ -481,7 +475,9 @@ public final class BarStore implements AutoCloseable {
         return Long.parseLong(texts("SELECT count(*) FROM (" + rows + ")").getFirst());
     }
 
-    List<String> texts(String query) throws SQLException {
+    /** Runs a query, which sees the staged rows. */
+List<String> texts(String query) throws SQLException {
+if (appender != null) { appender.close(); appender = null; }
         try (Statement statement = connection().createStatement()) {
             return QueryValues.texts(statement, query);
         }
