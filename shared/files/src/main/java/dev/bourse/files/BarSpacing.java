@@ -45,7 +45,7 @@ final class BarSpacing {
     private final Map<Integer, SymbolSteps> symbols = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private long notedLength = -1;
-private boolean hasRegularSteps;
+    private boolean hasRegularSteps;
 
     /** The bars of a date are consecutive, and usually share their time. */
     private @Nullable DateStamp lastStamp;
@@ -109,7 +109,7 @@ private boolean hasRegularSteps;
             own.steps++;
             own.repeats = own.step < own.shortest ? 1 : own.repeats + (own.step == own.shortest ? 1 : 0);
             own.shortest = Math.min(own.shortest, own.step);
-hasRegularSteps |= own.repeats >= MIN_REPEATS;
+            hasRegularSteps |= own.repeats >= MIN_REPEATS;
             if (own.lastFile != file) {
                 count(own.lastFile, own.step);
             }
@@ -182,12 +182,19 @@ hasRegularSteps |= own.repeats >= MIN_REPEATS;
         SymbolSteps own = Objects.requireNonNull(symbols.get(key(bar.symbol, daily)));
         long found = Math.max(lengthsOfFiles.computeIfAbsent(file, this::lengthOfFile), own.ownLength());
         if (hints.sparseMillis() > 0 && !hasRegularSteps) {
-    // A file of corrections has a bar here and there.
-    long stored = hints.sparseMillis() * FileTick.MILLI;
-boolean dated = daily || own.onlyMidnights || nanosOf(hints.calendar().day(Instant.ofEpochMilli(bar.millis())).start()) == bar.nanos;
-    found = dated && (daily || found == 0 || found >= DAY) ? DAY : found == 0 && stored < DAY ? stored : Math.min(found, stored);
-}
-long length = hints.barLength()
+            // A file of corrections has a bar here and there.
+            long stored = hints.sparseMillis() * FileTick.MILLI;
+            boolean dated = daily
+                    || own.onlyMidnights
+                    || nanosOf(hints.calendar()
+                                    .day(Instant.ofEpochMilli(bar.millis()))
+                                    .start())
+                            == bar.nanos;
+            found = dated && (daily || found == 0 || found >= DAY)
+                    ? DAY
+                    : found == 0 && stored < DAY ? stored : Math.min(found, stored);
+        }
+        long length = hints.barLength()
                 .map(given -> given.nominalMillis() * FileTick.MILLI)
                 .orElse(found == 0 && local % DAY == 0 ? DAY : found);
         length = daily ? Math.max(DAY, found) : length;

@@ -17,7 +17,7 @@ final class DailyRows {
     private static final long DAY = 24 * HOUR;
 
     private final RegularHours hours;
-private final ZoneId zone;
+    private final ZoneId zone;
     private final Map<Integer, RowTimes> files = new HashMap<>();
     private final Map<Integer, RowTimes> symbols = new HashMap<>();
     private boolean hasIntraday;
@@ -26,7 +26,7 @@ private final ZoneId zone;
     private static final class RowTimes {
         private long shortest = Long.MAX_VALUE;
         private long earliestOfDay = DAY;
-private long earliestOnClock = DAY;
+        private long earliestOnClock = DAY;
         private boolean wholeDays = true;
         private int lastFile = -1;
         private long last;
@@ -46,13 +46,13 @@ private long earliestOnClock = DAY;
 
         /** Spreadsheets write the midnight bar of a round-the-clock series as a date. */
         boolean lacksMidnight(FileTick bar) {
-long earliest = bar.local % DAY == 0 ? earliestOnClock : earliestOfDay;
+            long earliest = bar.local % DAY == 0 ? earliestOnClock : earliestOfDay;
             return earliest > 0 && earliest <= Math.max(HOUR, shortest);
         }
     }
 
     DailyRows(RegularHours hours, ZoneId zone) {
-this.zone = zone;
+        this.zone = zone;
         this.hours = hours;
     }
 
@@ -84,13 +84,17 @@ this.zone = zone;
         if (file.isIntraday()) {
             return namesDate(bar) && !file.lacksMidnight(bar);
         }
-        return of(symbols, bar.symbol).isIntraday() && (namesDate(bar) || (file.wholeDays && file.shortest < Long.MAX_VALUE));
+        return of(symbols, bar.symbol).isIntraday()
+                && (namesDate(bar) || (file.wholeDays && file.shortest < Long.MAX_VALUE));
     }
 
     /** Whether a bar's time is only a date, or the market's midnight if it opens later. */
     private boolean namesDate(FileTick bar) {
         RegularHours.Day day = hours.at(bar.millis());
-        return (bar.flags & TickFlags.DAILY_BAR) != 0 || (bar.millis() == day.start() && day.open() > day.start() && Instant.ofEpochMilli(day.start()).atZone(zone).getHour() == 0);
+        return (bar.flags & TickFlags.DAILY_BAR) != 0
+                || (bar.millis() == day.start()
+                        && day.open() > day.start()
+                        && Instant.ofEpochMilli(day.start()).atZone(zone).getHour() == 0);
     }
 
     private static RowTimes of(Map<Integer, RowTimes> all, int key) {

@@ -30,8 +30,8 @@ final class DeltaCoding {
             lengths |= (long) length << (4 * index);
         }
         for (int index = 0; 2 * index < previous.length; index++) {
-buffer[from + index] = (byte) (lengths >>> (Byte.SIZE * index));
-}
+            buffer[from + index] = (byte) (lengths >>> (Byte.SIZE * index));
+        }
         return at;
     }
 

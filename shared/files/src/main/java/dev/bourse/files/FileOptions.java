@@ -53,7 +53,8 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
                         FileOptions::barLength,
                         "a duration such as 5m, 1d, 1w or 1mo"),
                 choice(settings, "data.file.bar-time", ReadHints.BarStamp.class),
-                CalendarOptions.from(settings).calendar(), 0);
+                CalendarOptions.from(settings).calendar(),
+                0);
         return new FileOptions(
                 hints,
                 decimals(settings, "data.file.price-decimals"),

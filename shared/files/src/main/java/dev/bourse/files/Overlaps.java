@@ -86,7 +86,7 @@ final class Overlaps {
         private long shortestStep = Long.MAX_VALUE;
         private long steps;
         private long checksum;
-private boolean wholeDays = true;
+        private boolean wholeDays = true;
 
         Span(String file, FileContent content, FileTick tick) {
             this.file = file;
@@ -102,7 +102,7 @@ private boolean wholeDays = true;
             last = Math.max(last, tick.nanos);
             if (tick.nanos != previous) {
                 shortestStep = Math.min(shortestStep, Math.abs(tick.nanos - previous));
-wholeDays &= DailyRows.isStepOfDays(Math.abs(tick.nanos - previous));
+                wholeDays &= DailyRows.isStepOfDays(Math.abs(tick.nanos - previous));
                 previous = tick.nanos;
                 steps++;
             }
@@ -117,9 +117,9 @@ wholeDays &= DailyRows.isStepOfDays(Math.abs(tick.nanos - previous));
             if (!content.kind().equals(other.content.kind())) {
                 return Optional.of("as " + other.content.kind() + " and not as " + content.kind() + apart);
             }
-if (isDailyFor(other) || other.isDailyFor(this)) {
-return Optional.empty();
-}
+            if (isDailyFor(other) || other.isDailyFor(this)) {
+                return Optional.empty();
+            }
             if (hasLongerBarsThan(other) || other.hasLongerBarsThan(this)) {
                 return Optional.of("as bars of a different length" + apart);
             }
@@ -145,7 +145,10 @@ return Optional.empty();
 
         /** Daily bars override intraday bars, so their volumes are not summed. */
         private boolean isDailyFor(Span other) {
-            return content.kind().equals(FileContent.BARS) && wholeDays && shortestStep < 5 * DAY && other.shortestStep <= DAY / 2;
+            return content.kind().equals(FileContent.BARS)
+                    && wholeDays
+                    && shortestStep < 5 * DAY
+                    && other.shortestStep <= DAY / 2;
         }
 
         /** Requires a factor of 1.5, because days and months vary in length, but not that much. */

@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ticks and bars of recorded files in the order of their time, without repeated and cancelled trades. They can be read any
- * number of times, also by several threads.
+ * The ticks and bars of recorded files in the order of their time, without repeated and cancelled trades. They can be
+ * read any number of times, also by several threads.
  *
  * <pre>{@code
  * try (Recording recording = Recording.read(paths, options, instruments, listener)) {
@@ -148,7 +148,8 @@ public final class Recording implements AutoCloseable {
         return openingCount;
     }
 
-    private void replay(Cursor cursor, long total, Consumer<FileTick> receiver, @Nullable ExecutorService second) throws IOException {
+    private void replay(Cursor cursor, long total, Consumer<FileTick> receiver, @Nullable ExecutorService second)
+            throws IOException {
         long done = 0;
         try (Prefetcher<Block> blocks = new Prefetcher<>(Block::new, cursor::fill, second)) {
             for (Block block = blocks.next(); block.size > 0; block = blocks.next()) {
@@ -180,11 +181,11 @@ public final class Recording implements AutoCloseable {
                         file -> listener.understood(file.name(), loader.load(file)));
             }
             addBars(rows);
-addDividends(new RegularHours(options.hints().calendar()));
+            addDividends(new RegularHours(options.hints().calendar()));
             ledger.counters().ticks(ticks);
         }
         sorter.finish();
-bars.finish();
+        bars.finish();
     }
 
     private void take(FileTick tick, BarRows rows) {
@@ -212,7 +213,7 @@ bars.finish();
         for (int rank = 0; rank < ranks.length; rank++) {
             ranks[byName.get(rank)] = rank;
         }
-List<String> notes = rows.finish(ranks);
+        List<String> notes = rows.finish(ranks);
         if (!notes.isEmpty()) {
             listener.understood("all files", notes);
         }
@@ -238,7 +239,8 @@ List<String> notes = rows.finish(ranks);
     private void addDividends(RegularHours hours) {
         for (FileTick tick : dividends) {
             RegularHours.Day date = hours.at(tick.millis());
-            SortedMap<Long, BigDecimal> amounts = symbols.get(tick.symbol).dividends().subMap(date.start(), date.end());
+            SortedMap<Long, BigDecimal> amounts =
+                    symbols.get(tick.symbol).dividends().subMap(date.start(), date.end());
             if (amounts.firstKey() == tick.millis()) {
                 BigDecimal sum = amounts.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
                 BarRecord total = BarRecord.amount(BarRecord.Kind.DIVIDEND, date.start(), sum);
@@ -310,9 +312,10 @@ List<String> notes = rows.finish(ranks);
 
     @Override
     public void close() throws IOException {
-try (bars; openings) {
-sorter.close();
-}
+        try (bars;
+                openings) {
+            sorter.close();
+        }
     }
 
     private static final class Block {

@@ -44,7 +44,7 @@ final class TickSorter implements AutoCloseable {
     private static final int BAR_FIELDS = 15;
 
     private final int runTicks;
-private final int width;
+    private final int width;
     private final boolean ranked;
     private final List<Run> runs = new ArrayList<>();
     private final long[] written;
@@ -67,9 +67,9 @@ private final int width;
     private TickSorter(int runTicks, int width, boolean ranked) {
         this.runTicks = runTicks;
         this.width = width;
-this.ranked = ranked;
-this.written = new long[width];
-this.ticks = new long[width * 1024];
+        this.ranked = ranked;
+        this.written = new long[width];
+        this.ticks = new long[width * 1024];
     }
 
     /**
@@ -96,12 +96,12 @@ this.ticks = new long[width * 1024];
                 | (long) tick.sizeDecimals << 16
                 | (long) (tick.flags & UPPER_FLAGS) << Integer.SIZE
                 | (char) tick.flags;
-if (width == BAR_FIELDS) {
-ticks[at + LOCAL] = tick.local;
-ticks[at + START] = tick.start;
-ticks[at + OPENING] = tick.opening;
-System.arraycopy(tick.values, 0, ticks, at + VALUES, BAR_FIELDS - VALUES);
-}
+        if (width == BAR_FIELDS) {
+            ticks[at + LOCAL] = tick.local;
+            ticks[at + START] = tick.start;
+            ticks[at + OPENING] = tick.opening;
+            System.arraycopy(tick.values, 0, ticks, at + VALUES, BAR_FIELDS - VALUES);
+        }
         inOrder = at == 0 || (inOrder && compare(ticks, at - width, ticks, at) <= 0);
     }
 
@@ -180,7 +180,7 @@ System.arraycopy(tick.values, 0, ticks, at + VALUES, BAR_FIELDS - VALUES);
     /** Within one moment, splits come first, and then dividends. Other ticks follow their ids. */
     private static long rank(long[] fields, int at) {
         int kind = TickFlags.kind((char) fields[at + REST]);
-return kind == TickFlags.SPLIT ? -2 : kind == TickFlags.DIVIDEND ? -1 : Math.max(0, fields[at + ID]);
+        return kind == TickFlags.SPLIT ? -2 : kind == TickFlags.DIVIDEND ? -1 : Math.max(0, fields[at + ID]);
     }
 
     private void spill(RandomAccessFile out) throws IOException {
@@ -255,12 +255,12 @@ return kind == TickFlags.SPLIT ? -2 : kind == TickFlags.DIVIDEND ? -1 : Math.max
             tick.priceDecimals = (byte) (fields[REST] >>> 24);
             tick.sizeDecimals = (byte) (fields[REST] >>> 16);
             tick.flags = (char) fields[REST] | ((int) (fields[REST] >>> Integer.SIZE) & UPPER_FLAGS);
-if (fields.length == BAR_FIELDS) {
-tick.local = fields[LOCAL];
-tick.start = fields[START];
-tick.opening = fields[OPENING];
-System.arraycopy(fields, VALUES, tick.values, 0, BAR_FIELDS - VALUES);
-}
+            if (fields.length == BAR_FIELDS) {
+                tick.local = fields[LOCAL];
+                tick.start = fields[START];
+                tick.opening = fields[OPENING];
+                System.arraycopy(fields, VALUES, tick.values, 0, BAR_FIELDS - VALUES);
+            }
             return true;
         }
     }

@@ -120,17 +120,38 @@ final class BarRowsTest {
         // More bars than the sorter keeps in memory.
         for (int minute = 0; minute < TickSorter.RUN_TICKS / 4 + 100; minute++) {
             long start = 1_741_000_020_000L + 60_000L * minute;
-            List<BigDecimal> rising = Stream.generate(() -> BigDecimal.valueOf(random.nextInt(1, 10_000), random.nextInt(4))).limit(5).sorted().toList();
+            List<BigDecimal> rising = Stream.generate(
+                            () -> BigDecimal.valueOf(random.nextInt(1, 10_000), random.nextInt(4)))
+                    .limit(5)
+                    .sorted()
+                    .toList();
             Bar.Prices prices = new Bar.Prices(rising.get(1), rising.get(4), rising.get(0), rising.get(3));
             BigDecimal volume = BigDecimal.valueOf(random.nextInt(1, 1_000), random.nextInt(2));
             boolean hasVwap = random.nextBoolean();
-            Bar.Totals totals = new Bar.Totals(volume, BigDecimal.ZERO, BigDecimal.ZERO, volume.multiply(rising.get(2)), random.nextInt(9));
-            expected.add(BarRecord.of(BarRecord.Kind.INTRADAY, start, start + 60_000, prices, totals, hasVwap ? BarRecord.HAS_TURNOVER : 0));
-            rows.add("%d,%s,%s,%s,%s,%s,%s,%d".formatted(start, prices.open(), prices.high(), prices.low(), prices.close(), volume, hasVwap ? rising.get(2) : "", totals.trades()));
+            Bar.Totals totals = new Bar.Totals(
+                    volume, BigDecimal.ZERO, BigDecimal.ZERO, volume.multiply(rising.get(2)), random.nextInt(9));
+            expected.add(BarRecord.of(
+                    BarRecord.Kind.INTRADAY,
+                    start,
+                    start + 60_000,
+                    prices,
+                    totals,
+                    hasVwap ? BarRecord.HAS_TURNOVER : 0));
+            rows.add("%d,%s,%s,%s,%s,%s,%s,%d"
+                    .formatted(
+                            start,
+                            prices.open(),
+                            prices.high(),
+                            prices.low(),
+                            prices.close(),
+                            volume,
+                            hasVwap ? rising.get(2) : "",
+                            totals.trades()));
         }
         Collections.shuffle(rows, random);
 
-        assertThat(Reading.of("", file("A.csv", "t,o,h,l,c,v,vw,n\n" + String.join("\n", rows))).records).isEqualTo(expected);
+        assertThat(Reading.of("", file("A.csv", "t,o,h,l,c,v,vw,n\n" + String.join("\n", rows))).records)
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -161,26 +182,39 @@ final class BarRowsTest {
             expected.add("DAILY " + date + "T05:00:00Z 1440");
         }
         String header = "time,symbol,open,close\n";
-        Path[] files = oneFile ? new Path[] {file("all.csv", header + days + minutes)} : new Path[] {file("days.csv", header + days), file("minutes.csv", header + minutes)};
+        Path[] files = oneFile
+                ? new Path[] {file("all.csv", header + days + minutes)}
+                : new Path[] {file("days.csv", header + days), file("minutes.csv", header + minutes)};
 
-        Reading reading = Reading.of(Settings.of(Map.of("calendar", "us-equities")), new LocalInstruments(Universe.EMPTY, true), files);
+        Reading reading = Reading.of(
+                Settings.of(Map.of("calendar", "us-equities")), new LocalInstruments(Universe.EMPTY, true), files);
 
-        assertThat(reading.records).map(bar -> bar.kind() + " " + Instant.ofEpochMilli(bar.start()) + " " + (bar.end() - bar.start()) / 60_000).isEqualTo(expected);
+        assertThat(reading.records)
+                .map(bar ->
+                        bar.kind() + " " + Instant.ofEpochMilli(bar.start()) + " " + (bar.end() - bar.start()) / 60_000)
+                .isEqualTo(expected);
     }
 
     @Test
     void aMidnightThatASpreadsheetWroteAsADateIsNoDailyBar() throws IOException {
-        Path hours = file("A.csv", "time,close\n2025-03-03 22:00,1\n2025-03-03 23:00,1\n2025-03-04,1\n2025-03-04 01:00,1");
+        Path hours =
+                file("A.csv", "time,close\n2025-03-03 22:00,1\n2025-03-03 23:00,1\n2025-03-04,1\n2025-03-04 01:00,1");
 
-        assertThat(Reading.of("", hours).records).map(bar -> bar.end() - bar.start()).hasSize(4).containsOnly(3_600_000L);
+        assertThat(Reading.of("", hours).records)
+                .map(bar -> bar.end() - bar.start())
+                .hasSize(4)
+                .containsOnly(3_600_000L);
     }
 
     @Test
     void closesInTheSameSecondAreTrades() throws IOException {
-        Reading reading = Reading.of("", file("A.csv", "time,close,size\n1741082405,5,1\n1741082405,4,2\n1741082406,6,3"));
+        Reading reading =
+                Reading.of("", file("A.csv", "time,close,size\n1741082405,5,1\n1741082405,4,2\n1741082406,6,3"));
 
         assertThat(reading.records).isEmpty();
-        assertThat(reading.ticks).map(tick -> tick.substring(tick.indexOf('A'))).containsExactly("A 5 1", "A 4 2", "A 6 3");
+        assertThat(reading.ticks)
+                .map(tick -> tick.substring(tick.indexOf('A')))
+                .containsExactly("A 5 1", "A 4 2", "A 6 3");
     }
 
     @Test

@@ -41,7 +41,10 @@ final class RealFilesTest {
             ticks.replay(tick -> {
                 String symbol = instruments.byId(tick.instrument).orElseThrow().symbol();
                 if (TickFlags.isTrade(tick.flags)) {
-                    sums.merge(symbol, Sum.ZERO.plus(tick.price, tick.size), (sum, one) -> sum.plus(tick.price, tick.size));
+                    sums.merge(
+                            symbol,
+                            Sum.ZERO.plus(tick.price, tick.size),
+                            (sum, one) -> sum.plus(tick.price, tick.size));
                 }
                 firstTime = Math.min(firstTime, tick.millis());
                 lastTime = Math.max(lastTime, tick.millis());

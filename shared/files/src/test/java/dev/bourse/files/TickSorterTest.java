@@ -50,8 +50,9 @@ final class TickSorterTest {
         assertThat(merged)
                 .isEqualTo(ticks.stream()
                         .sorted(Comparator.<FileTick>comparingLong(tick -> tick.nanos)
-                                .thenComparingLong(tick ->
-                                        TickFlags.kind(tick.flags) == TickFlags.SPLIT ? -2 : TickFlags.kind(tick.flags) == TickFlags.DIVIDEND ? -1 : Math.max(0, tick.id))
+                                .thenComparingLong(tick -> TickFlags.kind(tick.flags) == TickFlags.SPLIT
+                                        ? -2
+                                        : TickFlags.kind(tick.flags) == TickFlags.DIVIDEND ? -1 : Math.max(0, tick.id))
                                 .thenComparingLong(tick -> tick.origin))
                         .map(TickSorterTest::values)
                         .toList());

@@ -37,7 +37,9 @@ class CorrectionsIT {
     }
 
     @AfterAll
-    static void stop() { service.killAll(); }
+    static void stop() {
+        service.killAll();
+    }
 
     @Test
     void aCorrectedCloseSurvivesAResendOfTheOriginalUntilAnImportRestoresIt() throws IOException {
@@ -90,7 +92,12 @@ class CorrectionsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"dividend,amount,30,false", "dividend,amount,30,true", "previous_close,price,70,false", "previous_close,price,70,true"})
+    @CsvSource({
+        "dividend,amount,30,false",
+        "dividend,amount,30,true",
+        "previous_close,price,70,false",
+        "previous_close,price,70,true"
+    })
     void anAdjustmentChangesThePreviousCloseButNotTheBars(String kind, String field, int value, boolean late) {
         String action = line(kind, "2024-03-05", "'" + field + "':" + value);
         post(day("04", 100), late ? "" : action, minute("05T09:30", 69), late ? action : "");
@@ -112,7 +119,11 @@ class CorrectionsIT {
 
     @Test
     void lateTradesCountAndSurviveARecomputation() {
-        post(trade("04T10:00:00", 99, 1), trade("05T10:00:00", 100, 1), trade("05T10:00:10", 101, 2), trade("05T10:00:02", 100, 5_000));
+        post(
+                trade("04T10:00:00", 99, 1),
+                trade("05T10:00:00", 100, 1),
+                trade("05T10:00:10", 101, 2),
+                trade("05T10:00:02", 100, 5_000));
         awaitSession("volume", "5003");
         post(trade("04T15:00:00", 98, 1));
         awaitSession("previousClose", "98");
@@ -126,41 +137,78 @@ class CorrectionsIT {
         post(minute("05T09:30", 100).replace("'1m'", "'5m','vwap':100.125,'trades':17"));
         awaitSession("vwap", "100.125");
         awaitSession("trades", "17");
-        await().pollInterval(Polling.SLOW).untilAsserted(() -> assertThat(service.query("SELECT period, turnover, trades FROM bars WHERE symbol = '" + symbol + "'")).containsExactly("00:05:00,100125,17"));
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() -> assertThat(service.query(
+                                "SELECT period, turnover, trades FROM bars WHERE symbol = '" + symbol + "'"))
+                        .containsExactly("00:05:00,100125,17"));
     }
 
     private void load(String row, String... options) throws IOException {
-        Path file = Files.writeString(folder.resolve("days.csv"), "date,symbol,open,high,low,close,volume\n" + row.formatted(symbol));
-        Command.bourse(Stream.concat(Stream.of("history", "import", file.toString(), "--folder=" + service.history()), Stream.of(options)).toArray(String[]::new));
+        Path file = Files.writeString(
+                folder.resolve("days.csv"), "date,symbol,open,high,low,close,volume\n" + row.formatted(symbol));
+        Command.bourse(Stream.concat(
+                        Stream.of("history", "import", file.toString(), "--folder=" + service.history()),
+                        Stream.of(options))
+                .toArray(String[]::new));
     }
 
     private void awaitSession(String field, String expected) {
         await().untilAsserted(() -> {
-            JsonObject state = new JsonObject(service.api().send("GET", "analysis/states/" + symbol, "").body());
-            assertThat(new BigDecimal(state.getJsonObject("session", new JsonObject()).getString(field, "-1"))).as(field).isEqualByComparingTo(expected);
+            JsonObject state = new JsonObject(
+                    service.api().send("GET", "analysis/states/" + symbol, "").body());
+            assertThat(new BigDecimal(
+                            state.getJsonObject("session", new JsonObject()).getString(field, "-1")))
+                    .as(field)
+                    .isEqualByComparingTo(expected);
         });
     }
 
     private void awaitCloses(String... expected) {
-        await().pollInterval(Polling.SLOW).untilAsserted(() -> assertThat(service.api().rows("analysis/candles?period=1d&symbol=" + symbol, "candles"))
-            .map(bar -> new BigDecimal(bar.getString("close")).stripTrailingZeros().toPlainString()).containsExactly(expected));
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(
+                        () -> assertThat(service.api().rows("analysis/candles?period=1d&symbol=" + symbol, "candles"))
+                                .map(bar -> new BigDecimal(bar.getString("close"))
+                                        .stripTrailingZeros()
+                                        .toPlainString())
+                                .containsExactly(expected));
     }
 
-    private static JsonObject post(String... lines) { return service.post(String.join("", lines)); }
+    private static JsonObject post(String... lines) {
+        return service.post(String.join("", lines));
+    }
 
-    private String day(String day, int price) { return bar("1d", "2024-03-" + day, price, 5_000); }
+    private String day(String day, int price) {
+        return bar("1d", "2024-03-" + day, price, 5_000);
+    }
 
-    private String minute(String local, int price) { return bar("1m", time(local), price, 1_000); }
+    private String minute(String local, int price) {
+        return bar("1m", time(local), price, 1_000);
+    }
 
     private String bar(String period, String time, int price, int volume) {
-        return line("bar", time, "'period':'%1$s','open':%2$s,'high':%2$s,'low':%2$s,'close':%2$s,'volume':%3$s".formatted(period, price, volume));
+        return line(
+                "bar",
+                time,
+                "'period':'%1$s','open':%2$s,'high':%2$s,'low':%2$s,'close':%2$s,'volume':%3$s"
+                        .formatted(period, price, volume));
     }
 
-    private String split(String day, int shares) { return line("split", "2024-03-" + day, "'oldShares':1,'newShares':" + shares); }
+    private String split(String day, int shares) {
+        return line("split", "2024-03-" + day, "'oldShares':1,'newShares':" + shares);
+    }
 
-    private String trade(String local, int price, int size) { return line("trade", time(local), "'price':" + price + ",'size':" + size); }
+    private String trade(String local, int price, int size) {
+        return line("trade", time(local), "'price':" + price + ",'size':" + size);
+    }
 
-    private String line(String kind, String time, String fields) { return "{'kind':'" + kind + "','symbol':'" + symbol + "','timestamp':'" + time + "'," + fields + "}\n"; }
+    private String line(String kind, String time, String fields) {
+        return "{'kind':'" + kind + "','symbol':'" + symbol + "','timestamp':'" + time + "'," + fields + "}\n";
+    }
 
-    private static String time(String local) { return LocalDateTime.parse("2024-03-" + local).atZone(ZoneId.of("America/New_York")).toInstant().toString(); }
+    private static String time(String local) {
+        return LocalDateTime.parse("2024-03-" + local)
+                .atZone(ZoneId.of("America/New_York"))
+                .toInstant()
+                .toString();
+    }
 }

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class RealWeekIT {
     /** They come from the import, so unlike in the files, they take no sequence numbers. */
-private static final int DAILY_BARS = 337;
+    private static final int DAILY_BARS = 337;
 
     /** Only the live system computes the index unasked. */
     private static final String STOCKS = " WHERE symbol <> '^INDEX'";
@@ -70,7 +70,7 @@ private static final int DAILY_BARS = 337;
     @TempDir
     private Path folder;
 
-private SignalProcesses service;
+    private SignalProcesses service;
     private final NavigableMap<String, String> minutes = new TreeMap<>();
     private final List<String> signalIds = new ArrayList<>();
     private String cursor = "oldest";
@@ -87,7 +87,8 @@ private SignalProcesses service;
     @BeforeEach
     void prepare() throws IOException {
         redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
-service = new SignalProcesses(folder, List.of(), List.of("--classification.python-engines=true", "--redis.url=" + redis.url()));
+        service = new SignalProcesses(
+                folder, List.of(), List.of("--classification.python-engines=true", "--redis.url=" + redis.url()));
         Assumptions.assumeTrue(Program.run("python3", "-V").code() == 0, "python3 is missing");
         days = SharedData.file("bars/us_days_20120601_20131003.csv");
         week = SharedData.file("bars/us_minutes_20131004_20131011.csv.gz");
@@ -259,7 +260,14 @@ service = new SignalProcesses(folder, List.of(), List.of("--classification.pytho
                 .skip(1)
                 .map(line -> line.split(",", -1))
                 .filter(row -> Long.parseLong(row[0]) >= start)
-                .map(row -> String.join(",", row[0], row[1], String.valueOf(Long.parseLong(row[2]) - DAILY_BARS), row[3], row[5], plain(row[6])))
+                .map(row -> String.join(
+                        ",",
+                        row[0],
+                        row[1],
+                        String.valueOf(Long.parseLong(row[2]) - DAILY_BARS),
+                        row[3],
+                        row[5],
+                        plain(row[6])))
                 .toList();
     }
 
@@ -271,27 +279,11 @@ service = new SignalProcesses(folder, List.of(), List.of("--classification.pytho
         hours.values().forEach(service::post);
     }
 
-
-
-
-
-
-
-
-
-
-
     private void awaitEngine() {
         await().pollInterval(Polling.SLOW)
-                .until(() ->
-                        service.process("classification").metric("bourse_classification_registry_changes_total") >= PARTITIONS);
+                .until(() -> service.process("classification").metric("bourse_classification_registry_changes_total")
+                        >= PARTITIONS);
     }
-
-
-
-
-
-
 
     private static String plain(String number) {
         return new BigDecimal(number).stripTrailingZeros().toPlainString();

@@ -26,29 +26,38 @@ import java.util.stream.Stream;
 
 /** A signal service for US stocks with an HTTP feed, as one process or as fat jars. */
 final class SignalProcesses {
-static final String CALENDAR = "--calendar=us-equities";
-static final int PARTITIONS = 8;
+    static final String CALENDAR = "--calendar=us-equities";
+    static final int PARTITIONS = 8;
 
-private final Path folder;
-private final List<String> shared;
-private final List<String> classification;
+    private final Path folder;
+    private final List<String> shared;
+    private final List<String> classification;
     private final int feedPort = FreePorts.tcp();
     private final int exchangePort = FreePorts.firstOf(NodePorts.OF_A_NODE);
     private final Map<String, String> cluster = LocalCluster.isolated(List.of("127.0.0.1"));
     private final Map<String, GroupProcess> processes = new TreeMap<>();
 
-/** Takes the options of all groups, and those of classification. */
-SignalProcesses(Path folder, List<String> shared, List<String> classification) { this.folder = folder; this.shared = shared; this.classification = classification; }
+    /** Takes the options of all groups, and those of classification. */
+    SignalProcesses(Path folder, List<String> shared, List<String> classification) {
+        this.folder = folder;
+        this.shared = shared;
+        this.classification = classification;
+    }
 
-/** Posts lines to the feed, and returns the receipt. None may be rejected. */
-JsonObject post(String lines) {
-    MarketApi feed = new MarketApi("http://127.0.0.1:" + feedPort);
-    HttpResponse<String> response = await().until(() -> feed.send("POST", "ticks", lines), sent -> sent.statusCode() != 503);
-    assertThat(new JsonObject(response.body()).getLong("rejected")).as(response.body()).isZero();
-    return new JsonObject(response.body());
-}
+    /** Posts lines to the feed, and returns the receipt. None may be rejected. */
+    JsonObject post(String lines) {
+        MarketApi feed = new MarketApi("http://127.0.0.1:" + feedPort);
+        HttpResponse<String> response =
+                await().until(() -> feed.send("POST", "ticks", lines), sent -> sent.statusCode() != 503);
+        assertThat(new JsonObject(response.body()).getLong("rejected"))
+                .as(response.body())
+                .isZero();
+        return new JsonObject(response.body());
+    }
 
-MarketApi api() { return new MarketApi(process("web").awaitPage()); }
+    MarketApi api() {
+        return new MarketApi(process("web").awaitPage());
+    }
 
     void startOneProcess() throws IOException {
         List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx1g"));
@@ -58,6 +67,7 @@ MarketApi api() { return new MarketApi(process("web").awaitPage()); }
                 .forEach(command::addAll);
         start("run", command).awaitUp();
     }
+
     void startJars() throws IOException {
 
         cluster.put("cluster.partitions", String.valueOf(PARTITIONS));
@@ -68,6 +78,7 @@ MarketApi api() { return new MarketApi(process("web").awaitPage()); }
         }
         processes.values().forEach(GroupProcess::awaitUp);
     }
+
     private List<String> settings(String group) {
         return switch (group) {
             case "data" -> List.of("--data.feed=http", "--data.http.address=127.0.0.1:" + feedPort);
@@ -77,25 +88,30 @@ MarketApi api() { return new MarketApi(process("web").awaitPage()); }
             default -> List.of();
         };
     }
+
     private GroupProcess start(String name, List<String> command) throws IOException {
         command.addAll(shared);
-command.addAll(List.of(CALENDAR, "--management.port=0"));
+        command.addAll(List.of(CALENDAR, "--management.port=0"));
         ProcessBuilder builder =
                 Command.prepare(Map.of(), command.toArray(String[]::new)).directory(folder.toFile());
         GroupProcess started = new GroupProcess(name, builder, folder.resolve(name + ".log"), line -> {});
         processes.put(name, started);
         return started;
     }
+
     GroupProcess process(String group) {
         return processes.getOrDefault(group, processes.values().iterator().next());
     }
+
     void killAll() {
         processes.values().forEach(GroupProcess::kill);
         processes.values().forEach(process -> process.ended().join());
     }
+
     Path history() {
         return folder.resolve("data/history");
     }
+
     List<String> query(String sql) throws IOException {
         List<String> rows = new ArrayList<>();
         try (HistoryDatabase database = new HistoryDatabase(new HistoryFolder(history()))) {

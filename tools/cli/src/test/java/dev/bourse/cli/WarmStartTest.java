@@ -211,6 +211,20 @@ class WarmStartTest {
     }
 
     @Test
+    void rollupsFollowAChangeOfTheCalendar() throws Exception {
+        StringBuilder csv = new StringBuilder("timestamp,symbol,price,size\n");
+        for (int day : List.of(4, 5, 6, 7, 8, 11, 12, 13, 14, 15, 18, 19, 20, 21)) {
+            csv.append("2024-03-%1$02dT15:00:00Z,ACME,100,1\n2024-03-%1$02dT22:00:00Z,ACME,200,1\n".formatted(day));
+        }
+        importFile(csv.toString(), "continuous");
+        for (String calendar : List.of("continuous", "us-equities")) {
+            partition = partitionOf(calendar);
+            seed("2024-03-22T09:00");
+            assertThat(closes("1d")).startsWith(calendar.equals("continuous") ? "03-04 200" : "03-04 100");
+        }
+    }
+
+    @Test
     void aClosingPrintAfterTheBellIsThePreviousClose() throws Exception {
         importFile("""
                 timestamp,symbol,price,size,conditions

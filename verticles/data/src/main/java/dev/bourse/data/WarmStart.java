@@ -37,6 +37,8 @@ final class WarmStart {
     private static final DeliveryOptions TIMEOUT = new DeliveryOptions().setSendTimeout(5_000);
     private static final long BUSY_MILLIS = 25;
     private static final long RETRY_MILLIS = 10_000;
+    /** Ticks stop waiting if no warm-up has arrived for this long. */
+    private static final long MAX_WAIT_MILLIS = 20_000;
     /** Corrections delay a feed by at most this long in each minute, and not at all if they need several requests. */
     private static final long CORRECTION_WAIT_MILLIS = 3_000;
 
@@ -142,9 +144,13 @@ final class WarmStart {
         if (!waits.contains(Wait.FIRST_WARM_UP)
                 && active.stream().noneMatch(pipeline -> queue(pipeline).hasCorrections())) {
             progressAt = now;
-        } else if (now < retryAt || (!busy && now - progressAt > RETRY_MILLIS)) {
+        } else if (now < retryAt || now - progressAt > MAX_WAIT_MILLIS) {
             releaseAll();
-        } else if ((waitedMillis > CORRECTION_WAIT_MILLIS && waits.contains(Wait.CORRECTION)) || active.stream().mapToInt(pipeline -> queue(pipeline).corrections()).sum() > MAX_INSTRUMENTS) {
+        } else if ((waitedMillis > CORRECTION_WAIT_MILLIS && waits.contains(Wait.CORRECTION))
+                || active.stream()
+                                .mapToInt(pipeline -> queue(pipeline).corrections())
+                                .sum()
+                        > MAX_INSTRUMENTS) {
             active.forEach(pipeline -> queue(pipeline).releaseCorrections());
             active.forEach(this::resume);
         }
@@ -197,8 +203,8 @@ final class WarmStart {
             return Future.succeededFuture();
         }
         List<Due> next = round.due.stream()
-                .sorted(Comparator.comparing(
-                                (Due due) -> due.instrument.symbol().compareTo(cursor) <= 0)
+                .sorted(Comparator.comparing((Due due) -> queue(due.pipeline).hasTicks(due.instrument.id()))
+                        .thenComparing(due -> due.instrument.symbol().compareTo(cursor) <= 0)
                         .thenComparing(due -> due.instrument.symbol()))
                 .limit(instrumentsPerRequest)
                 .toList();

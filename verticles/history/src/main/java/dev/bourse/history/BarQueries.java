@@ -180,6 +180,9 @@ final class BarQueries {
         List<WarmUpRequest.Item> real = request.items().stream()
                 .takeWhile(item -> !request.rebuilds() || !isSimulated(item))
                 .toList();
+        if (request.rebuilds()) {
+            charts.clear();
+        }
         long before = request.rebuilds()
                 ? 0
                 : real.stream().mapToLong(WarmUpRequest.Item::before).max().orElse(0);

@@ -57,6 +57,11 @@ public final class RecentAnswers<Q, A> {
         return known.value();
     }
 
+    /** Forgets all answers, because their data has changed. */
+    void clear() {
+        answers.clear();
+    }
+
     private void forgetOldest() {
         int kept = answers.values().stream().mapToInt(Answer::rows).sum();
         while (kept > MAX_ROWS || answers.size() > MAX_ANSWERS) {

@@ -90,7 +90,8 @@ final class StateQueries {
                 default ->
                     message.fail(
                             400,
-                            "op must be latest, bars, state, check, closes, closed, indicator, revisions or request, but is '"
+                            "op must be latest, bars, state, check, closes, closed, indicator, revisions"
+                                    + " or request, but is '"
                                     + query.getString("op") + "'");
             }
         } catch (Rejection rejection) {

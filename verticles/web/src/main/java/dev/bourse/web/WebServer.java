@@ -408,7 +408,11 @@ public final class WebServer extends VerticleBase {
                 warmUps,
                 Party.of("charts"),
                 () -> new BarLookup(vertx, owners, history, upstreams.simulation(), true)
-                        .before(chart.instrument(), chart.period(), Chart.BARS + Indicator.warmUpBars(chart.indicators()), BarLookup.NOW)
+                        .before(
+                                chart.instrument(),
+                                chart.period(),
+                                Chart.BARS + Indicator.warmUpBars(chart.indicators()),
+                                BarLookup.NOW)
                         .map(BarLookup.Found::all));
     }
 

@@ -14,7 +14,10 @@ public final class SaleConditions {
 
     private SaleConditions() {}
 
-    /** The {@link TickFlags} of the condition letters in {@code bytes[from, to)}, such as {@code @F T}. Anything but {@linkplain #areTapeCodes tape codes} restricts nothing. */
+    /**
+     * The {@link TickFlags} of the condition letters in {@code bytes[from, to)}, such as {@code @F T}. Anything but
+     * {@linkplain #areTapeCodes tape codes} restricts nothing.
+     */
     public static int flags(byte[] bytes, int from, int to) {
         int flags = 0;
         for (int index = from; index < to; index++) {

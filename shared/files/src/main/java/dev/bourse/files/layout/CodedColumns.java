@@ -32,7 +32,7 @@ final class CodedColumns {
     private static final long FNV_PRIME = 0x100000001b3L;
 
     private final Layout layout;
-private final boolean vendorConditions;
+    private final boolean vendorConditions;
     private final Consumer<String> notes;
 
     /** These columns have few different values, so most rows need no new text. */
@@ -49,7 +49,7 @@ private final boolean vendorConditions;
     }
 
     CodedColumns(Layout layout, boolean vendorConditions, Consumer<String> notes) {
-this.vendorConditions = vendorConditions;
+        this.vendorConditions = vendorConditions;
         this.layout = layout;
         this.notes = notes;
     }

@@ -56,7 +56,8 @@ public enum ColumnRole {
     /** A bar's volume-weighted average price. */
     VWAP("vwap vw wap weightedaverage weightedprice"),
     /** A bar's trade count. */
-    TRADES("tradecount trades transactions numberoftrades numtrades nooftrades totaltrades tradescount barcount count n");
+    TRADES("tradecount trades transactions numberoftrades numtrades nooftrades totaltrades"
+            + " tradescount barcount count n");
 
     static final List<ColumnRole> PRICES = List.of(PRICE, BID, ASK, OPEN, HIGH, LOW, CLOSE);
     static final List<ColumnRole> SIZES = List.of(SIZE, SIGNED_SIZE, BID_SIZE, ASK_SIZE);

@@ -119,7 +119,7 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
                     "<n>,<n>,<time>,[bs],[ml],\\w*(,<int>)?(,<word>)?",
                     "price=1,size=2,time=3,side=4,id=7"),
             bare("Kraken bars", "", "\\d{10}(,<n>){6},<int>(,<word>)?", OHLC + ",vwap=6,size=7,trades=8"),
-bare("Binance bars", "", "<time>(,<n>){5},\\d{10,}999,<n>,<int>(,<n>){3}", OHLC + ",size=6,trades=9"),
+            bare("Binance bars", "", "<time>(,<n>){5},\\d{10,}999,<n>,<int>(,<n>){3}", OHLC + ",size=6,trades=9"),
             bare("freqtrade trades", "", "<time>,[^,]*,\\w*,(buy|sell)(,<n>){3}", "time=1,id=2,side=4,price=5,size=6"),
             bare("Bitfinex trades", "", "\\d{1,11},\\d{13},<n>,<n>", "id=1,time=2,signed-size=3,price=4"),
             bare(

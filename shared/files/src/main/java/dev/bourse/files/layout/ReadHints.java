@@ -31,11 +31,13 @@ public record ReadHints(
         Optional<DecimalMark> decimalMark,
         Optional<BarSize> barLength,
         Optional<BarStamp> barTime,
-        TradingCalendar calendar, long sparseMillis) {
-/** The same hints with another {@link #sparseMillis}. */
-public ReadHints withSparseMillis(long millis) { return new ReadHints(columns, symbol, zone, date, timeUnit, dateOrder, decimalMark, barLength, barTime, calendar, millis); }
-
-
+        TradingCalendar calendar,
+        long sparseMillis) {
+    /** The same hints with another {@link #sparseMillis}. */
+    public ReadHints withSparseMillis(long millis) {
+        return new ReadHints(
+                columns, symbol, zone, date, timeUnit, dateOrder, decimalMark, barLength, barTime, calendar, millis);
+    }
 
     /** Whether the time in the row of a bar is its start or its end. */
     public enum BarStamp {

@@ -27,7 +27,10 @@ public final class RepeatFilter {
 
     /** Takes the next tick. It is accepted, repeated, or a duplicate that contradicts the first one. */
     public RecordVerdict check(FileTick tick) {
-        if (tick.bar != null || tick.id == FileTick.NO_ID || tick.id == FileTick.LAST || TickFlags.isQuote(tick.flags)) {
+        if (tick.bar != null
+                || tick.id == FileTick.NO_ID
+                || tick.id == FileTick.LAST
+                || TickFlags.isQuote(tick.flags)) {
             return RecordVerdict.ACCEPTED;
         }
         if (tick.nanos != nanos || Math.max(0, tick.id) != number) {

@@ -158,7 +158,7 @@ public final class RowReader {
             tick.symbol = symbol;
             tick.nanos = nanos;
             tick.local = local;
-tick.flags |= TickFlags.closesBar(tick.flags) && shape.times.wasDate() ? TickFlags.DAILY_BAR : 0;
+            tick.flags |= TickFlags.closesBar(tick.flags) && shape.times.wasDate() ? TickFlags.DAILY_BAR : 0;
             tick.origin = origin;
             sink.accept(tick);
         }
@@ -213,7 +213,8 @@ tick.flags |= TickFlags.closesBar(tick.flags) && shape.times.wasDate() ? TickFla
             notes.accept("no symbol column, using " + symbolOfFile + " (--symbol)");
         }
         if (layout.has(ColumnRole.CLOSE)) {
-            notes.accept("bars shorter than the input bars are not meaningful" + (layout.has(ColumnRole.TRADES) ? "" : ", and trades are not counted"));
+            notes.accept("bars shorter than the input bars are not meaningful"
+                    + (layout.has(ColumnRole.TRADES) ? "" : ", and trades are not counted"));
         } else if (layout.has(ColumnRole.PRICE)
                 && !layout.has(ColumnRole.SIZE)
                 && !layout.has(ColumnRole.SIGNED_SIZE)) {

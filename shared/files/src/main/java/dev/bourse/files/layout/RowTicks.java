@@ -45,7 +45,7 @@ final class RowTicks {
     private final FileTick[] ticks =
             Stream.generate(FileTick::new).limit(MAX_TICKS).toArray(FileTick[]::new);
     private final FileTick bar = new FileTick();
-private final Consumer<String> notes;
+    private final Consumer<String> notes;
     private int count;
     private boolean hadNegativeBar;
 
@@ -53,7 +53,7 @@ private final Consumer<String> notes;
         this.layout = layout;
         this.numbers = numbers;
         this.codes = codes;
-this.notes = notes;
+        this.notes = notes;
     }
 
     /** The number of ticks of the last accepted row. */
@@ -267,7 +267,8 @@ this.notes = notes;
         double vwap = tick.value(FileTick.VWAP).doubleValue();
         double margin = Math.abs(vwap) * (layout.has(ColumnRole.HIGH) ? VWAP_MARGIN : VWAP_MARGIN_WITHOUT_RANGE);
         if (vwap != 0 && (vwap < low - margin || vwap > high + margin)) {
-            notes.accept("a VWAP far outside its bar is not used. If only the prices are adjusted, pass --columns vwap=");
+            notes.accept(
+                    "a VWAP far outside its bar is not used. If only the prices are adjusted, pass --columns vwap=");
             tick.set(FileTick.VWAP, 0, 0);
         }
     }

@@ -23,8 +23,10 @@ public final class Survey {
     private static final int SAMPLE = 200;
     private static final int MAX_UNUSABLE = 100_000;
     private static final int MAX_LAYOUTS = 1_000;
-    private static final List<ColumnRole> NUMBERS =
-            Stream.of(ColumnRole.PRICES, ColumnRole.SIZES, List.of(ColumnRole.VWAP, ColumnRole.TRADES)).flatMap(List::stream).toList();
+    private static final List<ColumnRole> NUMBERS = Stream.of(
+                    ColumnRole.PRICES, ColumnRole.SIZES, List.of(ColumnRole.VWAP, ColumnRole.TRADES))
+            .flatMap(List::stream)
+            .toList();
 
     private final FileName file;
     private final ReadHints hints;

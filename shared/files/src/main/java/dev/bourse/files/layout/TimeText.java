@@ -35,7 +35,7 @@ final class TimeText {
 
     private final Layout layout;
     private final ReadHints hints;
-private final RegularHours hours;
+    private final RegularHours hours;
     private final Optional<DateOrder> order;
     private final Optional<LocalDate> dateOfFile;
     private final Optional<Unit> unit;
@@ -51,7 +51,7 @@ private final RegularHours hours;
     private long localSecond = -1;
     private long localOffset;
     private long written;
-private boolean wasDate;
+    private boolean wasDate;
     private String form = "";
     private byte[] bytes = {};
     private int at;
@@ -60,7 +60,7 @@ private boolean wasDate;
     TimeText(FileName file, Layout layout, ReadHints hints, Optional<DateOrder> order, ClockWidth clock) {
         this.layout = layout;
         this.hints = hints;
-this.hours = new RegularHours(hints.calendar());
+        this.hours = new RegularHours(hints.calendar());
         this.order = order;
         this.dateOfFile = hints.date().or(file::date);
         this.unit = hints.timeUnit().or(layout.known()::timeUnit);
@@ -147,7 +147,7 @@ this.hours = new RegularHours(hints.calendar());
 
     private long parse(Row row) {
         written = FileTick.NOT_LOCAL;
-wasDate = false;
+        wasDate = false;
         select(row, ColumnRole.TIME);
         int digits = digitsAhead();
         boolean number = digits > 0
@@ -165,11 +165,11 @@ wasDate = false;
             return inZone(row, day, timeOfDay());
         }
         readDate();
-wasDate = at == end;
+        wasDate = at == end;
         if (wasDate && hints.zone().isEmpty()) {
             written = Math.multiplyExact(date.toEpochDay(), DAY_SECONDS * SECOND);
             form = "trading calendar dates";
-return Math.multiplyExact(hours.named(written / FileTick.MILLI).start(), FileTick.MILLI);
+            return Math.multiplyExact(hours.named(written / FileTick.MILLI).start(), FileTick.MILLI);
         }
         while (at < end && !isDigit(at) && " TD-,_".indexOf(bytes[at]) >= 0) {
             at++;

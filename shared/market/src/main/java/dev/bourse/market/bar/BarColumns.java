@@ -19,7 +19,7 @@ public final class BarColumns extends AbstractList<BarRecord> implements RandomA
 
     private final long[][] columns = new long[WIDTH][1];
     private int size;
-private int expectedSize = 256;
+    private int expectedSize = 256;
 
     /** A record's components in their order, with its length in place of its end. */
     public static long[] row(BarRecord bar) {
@@ -97,7 +97,7 @@ private int expectedSize = 256;
     public static byte[] encode(List<BarRecord> records) {
         BarColumns bars = new BarColumns();
         bars.expectedSize = records.size();
-records.forEach(record -> bars.addRow(row(record)));
+        records.forEach(record -> bars.addRow(row(record)));
         ByteBuffer out = ByteBuffer.allocate(MAX_VARINT_BYTES
                 * (1
                         + WIDTH

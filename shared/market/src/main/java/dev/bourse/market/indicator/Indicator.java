@@ -21,8 +21,8 @@ public record Indicator(IndicatorKind kind, List<Double> parameters, boolean pre
     public static final int MAX_REQUESTED = 8;
 
     /**
-     * The minimum number of earlier bars that are read for indicators on request. After this many bars, typical averages no
-     * longer depend on their first value.
+     * The minimum number of earlier bars that are read for indicators on request. After this many bars, typical
+     * averages no longer depend on their first value.
      */
     public static final int WARM_UP_BARS = 1_000;
 
@@ -116,7 +116,10 @@ public record Indicator(IndicatorKind kind, List<Double> parameters, boolean pre
 
     /** The number of earlier bars to read for a chart. Long averages need their whole {@link #lookback}. */
     public static int warmUpBars(List<Indicator> indicators) {
-        return indicators.stream().mapToInt(each -> Math.max(WARM_UP_BARS, each.lookback())).max().orElse(0);
+        return indicators.stream()
+                .mapToInt(each -> Math.max(WARM_UP_BARS, each.lookback()))
+                .max()
+                .orElse(0);
     }
 
     private String name() {

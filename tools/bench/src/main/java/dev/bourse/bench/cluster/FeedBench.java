@@ -44,8 +44,8 @@ public final class FeedBench implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final String CLASSIFIED = "bourse_classification_states_total";
     private static final String WARM_UPS = "bourse_data_warmups_total";
-private static final int SESSION_MINUTES = 390;
-private static final int POLL_MILLIS = 25;
+    private static final int SESSION_MINUTES = 390;
+    private static final int POLL_MILLIS = 25;
     private static final int CLASSIFIED_SEED_BARS = 64;
 
     @Option(names = "--symbols", paramLabel = "N", description = "Number of symbols, up to about 7,000 per request.")
@@ -63,10 +63,13 @@ private static final int POLL_MILLIS = 25;
     @Option(names = "--heap", paramLabel = "SIZE", description = "Heap size of the service.")
     private String heap = "1g";
 
-    @Option(names = "--minute-days", paramLabel = "N", description = "Number of days of historical minute bars per symbol.")
-private int minuteDays;
+    @Option(
+            names = "--minute-days",
+            paramLabel = "N",
+            description = "Number of days of historical minute bars per symbol.")
+    private int minuteDays;
 
-private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(1);
     private long[] cents = {};
 
     @Override
@@ -79,17 +82,19 @@ private final SplittableRandom random = new SplittableRandom(1);
         try (HttpClient http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             importHistory(folder, days, false);
-if (minuteDays > 0) { importHistory(folder, minuteDays, true); }
+            if (minuteDays > 0) {
+                importHistory(folder, minuteDays, true);
+            }
             String address = "127.0.0.1:" + FreePorts.tcp();
             long began = System.nanoTime();
-GroupProcess service = start(folder, address);
+            GroupProcess service = start(folder, address);
             try {
                 service.awaitUp();
                 System.out.printf(Locale.ROOT, "startup: %.1f s%n", (System.nanoTime() - began) / 1e9);
-URI feed = URI.create("http://" + address + "/v1/ticks");
-measure(service, http, feed);
-measureScan(service, http);
-measureCorrection(service, http, feed);
+                URI feed = URI.create("http://" + address + "/v1/ticks");
+                measure(service, http, feed);
+                measureScan(service, http);
+                measureCorrection(service, http, feed);
             } finally {
                 service.kill();
             }
@@ -109,13 +114,18 @@ measureCorrection(service, http, feed);
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             out.write("date,symbol,open,high,low,close,volume\n");
             for (LocalDate date : dates.reversed()) {
-                Instant open = BarSize.SESSION.interval(calendar, calendar.bounds(date).start()).start();
-for (int minute = 0; minute < (intraday ? SESSION_MINUTES : 1); minute++) {
-    String time = intraday ? open.plusSeconds(60L * minute).toString() : date.toString();
-    for (int symbol = 0; symbol < symbols; symbol++) {
-        out.write(time + ",S" + symbol + "," + String.join(",", intraday ? nextBar(symbol, 800, 10_000) : nextBar(symbol, 40, 3_900_000)) + "\n");
-    }
-}
+                Instant open = BarSize.SESSION
+                        .interval(calendar, calendar.bounds(date).start())
+                        .start();
+                for (int minute = 0; minute < (intraday ? SESSION_MINUTES : 1); minute++) {
+                    String time = intraday ? open.plusSeconds(60L * minute).toString() : date.toString();
+                    for (int symbol = 0; symbol < symbols; symbol++) {
+                        out.write(time + ",S" + symbol + ","
+                                + String.join(
+                                        ",", intraday ? nextBar(symbol, 800, 10_000) : nextBar(symbol, 40, 3_900_000))
+                                + "\n");
+                    }
+                }
             }
         }
         long began = System.nanoTime();
@@ -131,7 +141,8 @@ for (int minute = 0; minute < (intraday ? SESSION_MINUTES : 1); minute++) {
         }
         System.out.printf(
                 Locale.ROOT,
-                "import: %,d bars in %.1f s%n", (long) symbols * count * (intraday ? SESSION_MINUTES : 1),
+                "import: %,d bars in %.1f s%n",
+                (long) symbols * count * (intraday ? SESSION_MINUTES : 1),
                 (System.nanoTime() - began) / 1e9);
     }
 
@@ -157,9 +168,7 @@ for (int minute = 0; minute < (intraday ? SESSION_MINUTES : 1); minute++) {
         for (int minute = 0; minute < minutes; minute++) {
             millis[minute] = sendMinute(service, http, feed, minute);
             if (minute == 0) {
-                System.out.printf(
-                        Locale.ROOT,
-                        "first minute: %.1f s%n", millis[0] / 1e3);
+                System.out.printf(Locale.ROOT, "first minute: %.1f s%n", millis[0] / 1e3);
             } else if (minute % 30 == 0) {
                 System.out.printf(Locale.ROOT, "minute %d: %d ms%n", minute, millis[minute]);
             }
@@ -181,59 +190,78 @@ for (int minute = 0; minute < (intraday ? SESSION_MINUTES : 1); minute++) {
     }
 
     /** Returns the milliseconds until the minute is classified. The first one waits for the warm start. */
-private long sendMinute(GroupProcess service, HttpClient http, URI feed, int minute) throws IOException, InterruptedException {
-    String body = body("1m", OPEN.toEpochMilli() + minute * 60_000L);
-    double expected = symbols + (minute == 0 ? (double) symbols * Math.min(days, CLASSIFIED_SEED_BARS) : service.metric(CLASSIFIED));
-    long began = System.nanoTime();
-    postBars(http, feed, body);
-    awaitClassified(service, expected, began);
-    return (System.nanoTime() - began) / 1_000_000;
-}
-
-private void measureScan(GroupProcess service, HttpClient http) throws IOException, InterruptedException {
-    if (minutes + minuteDays * SESSION_MINUTES < SESSION_MINUTES) { return; }
-    URI checks = URI.create(service.awaitPage()).resolve("/v1/analysis/checks");
-    long began = System.nanoTime();
-    while (!post(http, checks, "{\"conditions\":[{\"type\":\"scan\",\"scan\":\"ema_200_1m > 0\"}]}").contains("[\"S")) {
-        requireInTime(began);
-        Pause.millis(10 * POLL_MILLIS);
+    private long sendMinute(GroupProcess service, HttpClient http, URI feed, int minute)
+            throws IOException, InterruptedException {
+        String body = body("1m", OPEN.toEpochMilli() + minute * 60_000L);
+        double expected = symbols
+                + (minute == 0 ? (double) symbols * Math.min(days, CLASSIFIED_SEED_BARS) : service.metric(CLASSIFIED));
+        long began = System.nanoTime();
+        postBars(http, feed, body);
+        awaitClassified(service, expected, began);
+        return (System.nanoTime() - began) / 1_000_000;
     }
-    System.out.printf(Locale.ROOT, "a new ema_200_1m: %.1f s%n", (System.nanoTime() - began) / 1e9);
-}
 
-/** Corrects the previous day's bar of every symbol, while minutes continue. */
-private void measureCorrection(GroupProcess service, HttpClient http, URI feed) throws IOException, InterruptedException {
-    String body = body("1d", Instant.parse("2025-05-30T00:00:00Z").toEpochMilli());
-    double expected = service.metric(WARM_UPS) + symbols;
-    long began = System.nanoTime();
-    postBars(http, feed, body);
-    List<Long> millis = new ArrayList<>();
-    // The last minute follows all warm-ups through the pipeline.
-    for (boolean logged = false; !logged; requireInTime(began)) {
-        Pause.millis(pause);
-        logged = service.metric(WARM_UPS) >= expected;
-        millis.add(sendMinute(service, http, feed, minutes + millis.size()));
+    private void measureScan(GroupProcess service, HttpClient http) throws IOException, InterruptedException {
+        if (minutes + minuteDays * SESSION_MINUTES < SESSION_MINUTES) {
+            return;
+        }
+        URI checks = URI.create(service.awaitPage()).resolve("/v1/analysis/checks");
+        long began = System.nanoTime();
+        while (!post(http, checks, "{\"conditions\":[{\"type\":\"scan\",\"scan\":\"ema_200_1m > 0\"}]}")
+                .contains("[\"S")) {
+            requireInTime(began);
+            Pause.millis(10 * POLL_MILLIS);
+        }
+        System.out.printf(Locale.ROOT, "a new ema_200_1m: %.1f s%n", (System.nanoTime() - began) / 1e9);
     }
-    System.out.printf(Locale.ROOT, "correction of every symbol: %.1f s, with minutes of %s ms meanwhile%n", (System.nanoTime() - began) / 1e9, millis);
-}
 
-private void postBars(HttpClient http, URI feed, String body) throws IOException, InterruptedException {
-    String receipt = post(http, feed, body);
-    if (!receipt.contains("\"accepted\":" + symbols + ",")) { throw new IllegalStateException("bars were not accepted: " + receipt); }
-}
+    /** Corrects the previous day's bar of every symbol, while minutes continue. */
+    private void measureCorrection(GroupProcess service, HttpClient http, URI feed)
+            throws IOException, InterruptedException {
+        String body = body("1d", Instant.parse("2025-05-30T00:00:00Z").toEpochMilli());
+        double expected = service.metric(WARM_UPS) + symbols;
+        long began = System.nanoTime();
+        postBars(http, feed, body);
+        List<Long> millis = new ArrayList<>();
+        // The last minute follows all warm-ups through the pipeline.
+        for (boolean logged = false; !logged; requireInTime(began)) {
+            Pause.millis(pause);
+            logged = service.metric(WARM_UPS) >= expected;
+            millis.add(sendMinute(service, http, feed, minutes + millis.size()));
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "correction of every symbol: %.1f s, with minutes of %s ms meanwhile%n",
+                (System.nanoTime() - began) / 1e9,
+                millis);
+    }
 
-private static String post(HttpClient http, URI uri, String body) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(uri).timeout(TIMEOUT).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)).build();
-    return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-}
+    private void postBars(HttpClient http, URI feed, String body) throws IOException, InterruptedException {
+        String receipt = post(http, feed, body);
+        if (!receipt.contains("\"accepted\":" + symbols + ",")) {
+            throw new IllegalStateException("bars were not accepted: " + receipt);
+        }
+    }
 
-private static void requireInTime(long began) {
-    if (System.nanoTime() - began > TIMEOUT.toNanos()) { throw new IllegalStateException("a step did not finish within " + TIMEOUT); }
-}
+    private static String post(HttpClient http, URI uri, String body) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(uri)
+                .timeout(TIMEOUT)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    }
 
-private static void awaitClassified(GroupProcess service, double expected, long began) {
+    private static void requireInTime(long began) {
+        if (System.nanoTime() - began > TIMEOUT.toNanos()) {
+            throw new IllegalStateException("a step did not finish within " + TIMEOUT);
+        }
+    }
 
-        while (service.metric(CLASSIFIED) < expected) { requireInTime(began);
+    private static void awaitClassified(GroupProcess service, double expected, long began) {
+
+        while (service.metric(CLASSIFIED) < expected) {
+            requireInTime(began);
             Pause.millis(POLL_MILLIS);
         }
     }
@@ -250,16 +278,11 @@ private static void awaitClassified(GroupProcess service, double expected, long 
         StringBuilder lines = new StringBuilder();
         for (int symbol = 0; symbol < symbols; symbol++) {
             List<String> bar = nextBar(symbol, 800, 10_000);
-            lines.append("""
+            lines.append(
+                    """
                     {"kind":"bar","symbol":"S%s","timestamp":%s,"period":"%s",\
                     "open":%s,"high":%s,"low":%s,"close":%s,"volume":%s}
-                    """.formatted(
-                            symbol, start, period,
-                            bar.get(0),
-                            bar.get(1),
-                            bar.get(2),
-                            bar.get(3),
-                            bar.get(4)));
+                    """.formatted(symbol, start, period, bar.get(0), bar.get(1), bar.get(2), bar.get(3), bar.get(4)));
         }
         return lines.toString();
     }

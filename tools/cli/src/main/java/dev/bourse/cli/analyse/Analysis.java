@@ -159,7 +159,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
                         state,
                         Instrument.isDerived(instrument.symbol()) ? List.of() : recording.splits(instrument),
                         rules.bars().indicators(),
-this::writeBar));
+                        this::writeBar));
     }
 
     private void writeBar(Instrument instrument, BarSize size, Bar bar) {

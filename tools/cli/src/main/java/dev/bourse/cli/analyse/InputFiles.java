@@ -110,16 +110,22 @@ public final class InputFiles {
     }
 
     /** The same for files that may correct stored bars of this length in milliseconds. */
-public Recording read(Map<String, String> settings, long storedMillis, ReadListener listener) throws IOException {
-    FileOptions given = options(settings);
-    FileOptions options = new FileOptions(given.hints().withSparseMillis(storedMillis), given.priceDecimals(), given.sizeDecimals(), given.maxRatio());
-    return Recording.read(paths, options, new LocalInstruments(Universe.EMPTY, true), listener);
-}
+    public Recording read(Map<String, String> settings, long storedMillis, ReadListener listener) throws IOException {
+        FileOptions given = options(settings);
+        FileOptions options = new FileOptions(
+                given.hints().withSparseMillis(storedMillis),
+                given.priceDecimals(),
+                given.sizeDecimals(),
+                given.maxRatio());
+        return Recording.read(paths, options, new LocalInstruments(Universe.EMPTY, true), listener);
+    }
 
-/** Whether the user has stated the length of the bars. */
-public boolean hasBarLength() { return barLength != null; }
+    /** Whether the user has stated the length of the bars. */
+    public boolean hasBarLength() {
+        return barLength != null;
+    }
 
-/** Reads recordings of order books, with the same options. No symbols mean all. */
+    /** Reads recordings of order books, with the same options. No symbols mean all. */
     public MarketRecording replay(List<Path> recordings, List<String> symbols) throws IOException {
         return ReplayFiles.open(recordings, Set.copyOf(symbols), options(Map.of()));
     }

@@ -35,12 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateReplay {
     /** Why a state refuses a tick of a file. */
-    private static final String REFUSAL = "a cancel matches no trade, a bar overlaps earlier data, or a value overflows 64 bits";
+    private static final String REFUSAL =
+            "a cancel matches no trade, a bar overlaps earlier data, or a value overflows 64 bits";
 
     private static final long EPOCH = 1;
     private static final long MINUTE = 60_000;
     private static final long SHORTEST_DAY = 23 * 60 * MINUTE;
-private static final long LONGEST_DAY = 25 * 60 * MINUTE;
+    private static final long LONGEST_DAY = 25 * 60 * MINUTE;
 
     private final Partitions partitions;
     private final StateLayout layout;
@@ -98,9 +99,10 @@ private static final long LONGEST_DAY = 25 * 60 * MINUTE;
             Universe recorded,
             Listener listener) {
         StateRules given = options.rules();
-// An official daily bar restates its week and month from the days.
-boolean needsDays = !engines.isEmpty() || given.bars().kept().keySet().stream().anyMatch(BarSize::isOfDates);
-StateRules rules = needsDays ? given.with(given.bars().plus(List.of("1d"))) : given;
+        // An official daily bar restates its week and month from the days.
+        boolean needsDays =
+                !engines.isEmpty() || given.bars().kept().keySet().stream().anyMatch(BarSize::isOfDates);
+        StateRules rules = needsDays ? given.with(given.bars().plus(List.of("1d"))) : given;
         this.partitions = partitions;
         this.layout = rules.layout();
         this.listener = listener;
@@ -258,7 +260,7 @@ StateRules rules = needsDays ? given.with(given.bars().plus(List.of("1d"))) : gi
     }
 
     private boolean tick(int instrument, long time, long price, long size, int flags) {
-InstrumentState state = stateOf(instrument);
+        InstrumentState state = stateOf(instrument);
         listener.before(state, time);
         long sequence = ++sequences[instrument];
         TickOutcome outcome;

@@ -56,10 +56,10 @@ final class TradesTable {
         try (TableWriter file = format.create(directory, "trades", COLUMNS)) {
             TradesTable table = new TradesTable(file, recording.universe());
             recording.replay(tick -> {
-if (tick.isMarketEvent()) {
-table.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
-}
-});
+                if (tick.isMarketEvent()) {
+                    table.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+                }
+            });
             table.flush();
         }
     }

@@ -170,9 +170,9 @@ final class RecordingSurvey {
     }
 
     private void add(FileTick tick) {
-if (!tick.isMarketEvent()) {
-return;
-}
+        if (!tick.isMarketEvent()) {
+            return;
+        }
         while (byId.size() <= tick.instrument) {
             byId.add(null);
         }
@@ -183,8 +183,7 @@ return;
         }
         end = tick.millis();
         int flags = tick.flags;
-        plainBars &= (TickFlags.opensBar(flags) || tick.bar != null)
-                && end > seen.lastClose;
+        plainBars &= (TickFlags.opensBar(flags) || tick.bar != null) && end > seen.lastClose;
         seen.lastClose = TickFlags.closesBar(flags) ? end : seen.lastClose;
         if (TickFlags.isQuote(flags)) {
             addQuote(seen, tick);
@@ -198,16 +197,16 @@ return;
             if (tick.size == 0 && TickFlags.countsVolume(flags) && seen.emptyBars++ == 0) {
                 seen.firstEmptyBar = tick.barEnd() - 1;
             }
-} else {
-addPrices(seen, tick);
-}
-}
+        } else {
+            addPrices(seen, tick);
+        }
+    }
 
-private void addPrices(Seen seen, FileTick tick) {
-int flags = tick.flags;
-if (tick.bar != null) {
-BarRecord bar = tick.scaledBar();
-BarPrice.inOrder(bar.close() >= bar.open()).forEach(part -> addPrice(seen, tick, part.of(bar)));
+    private void addPrices(Seen seen, FileTick tick) {
+        int flags = tick.flags;
+        if (tick.bar != null) {
+            BarRecord bar = tick.scaledBar();
+            BarPrice.inOrder(bar.close() >= bar.open()).forEach(part -> addPrice(seen, tick, part.of(bar)));
         } else if (TickFlags.isQuote(flags) ? (flags & TickFlags.EMPTY) == 0 : isPrice(flags)) {
             addPrice(seen, tick, tick.price);
         }

@@ -100,7 +100,7 @@ final class SignalReplay implements StateReplay.Listener {
         }
         last = null;
         boolean applied = !needsStates || (reports ? states.apply(tick, recording) : states.apply(tick));
-if (applied && tick.isMarketEvent()) {
+        if (applied && tick.isMarketEvent()) {
             add(recording.universe().byId(tick.instrument).orElseThrow(), tick);
         }
         if (waiting.size() >= MAX_WAITING) {
@@ -114,14 +114,14 @@ if (applied && tick.isMarketEvent()) {
         if (TickFlags.opensBar(tick.flags)) {
             long end = tick.barEnd();
             long volume = volume(tick);
-waiting.add(() -> at(time).barOpens(instrument, time, end, price, volume));
+            waiting.add(() -> at(time).barOpens(instrument, time, end, price, volume));
         } else if (TickFlags.closesBar(tick.flags)) {
             BarRecord scaled = tick.scaledBar();
-// Floating-point prices can exceed their range in the last digit.
-long high = Math.max(scaled.high(), Math.max(scaled.open(), price));
-long low = Math.min(scaled.low(), Math.min(scaled.open(), price));
-ClosedBar bar = new ClosedBar(scaled.open(), high, low, price, volume(tick));
-long opening = tick.opening / FileTick.MILLI;
+            // Floating-point prices can exceed their range in the last digit.
+            long high = Math.max(scaled.high(), Math.max(scaled.open(), price));
+            long low = Math.min(scaled.low(), Math.min(scaled.open(), price));
+            ClosedBar bar = new ClosedBar(scaled.open(), high, low, price, volume(tick));
+            long opening = tick.opening / FileTick.MILLI;
             waiting.add(() -> {
                 at(time).barCloses(instrument, time, bar);
                 chart(instrument, time, price(instrument, price));

@@ -85,9 +85,12 @@ final class HistoryImportCommand implements Callable<Integer> {
                 InputReport report = new InputReport(history.imported(), command);
                 Recording recording = input.read(Map.of("calendar", calendar), target.storedPeriod(), report)) {
             int code = report.conclude(recording.report());
-            recording.replay(tick -> add(target, recording.universe().byId(tick.instrument).orElseThrow(), tick));
-            if (!input.hasBarLength()) { target.requireSamePeriod(); }
-print(target.finish(), dates, code == 0 ? "" : ", rejects in " + history.imported(), command.getOut());
+            recording.replay(tick ->
+                    add(target, recording.universe().byId(tick.instrument).orElseThrow(), tick));
+            if (!input.hasBarLength()) {
+                target.requireSamePeriod();
+            }
+            print(target.finish(), dates, code == 0 ? "" : ", rejects in " + history.imported(), command.getOut());
             return code;
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
@@ -97,11 +100,14 @@ print(target.finish(), dates, code == 0 ? "" : ", rejects in " + history.importe
     }
 
     private static void add(HistoryImport target, Instrument instrument, FileTick tick) {
-    if (tick.bar != null) { target.add(instrument.symbol(), tick.bar); }
-    else if (!TickFlags.opensBar(tick.flags)) { target.add(instrument, tick.nanos / NANOS_PER_MICRO, tick.price, tick.size, tick.flags); }
-}
+        if (tick.bar != null) {
+            target.add(instrument.symbol(), tick.bar);
+        } else if (!TickFlags.opensBar(tick.flags)) {
+            target.add(instrument, tick.nanos / NANOS_PER_MICRO, tick.price, tick.size, tick.flags);
+        }
+    }
 
-private void print(HistoryImport.Result result, TradingCalendar dates, String rejects, PrintWriter out) {
+    private void print(HistoryImport.Result result, TradingCalendar dates, String rejects, PrintWriter out) {
         out.printf(
                 Locale.ROOT,
                 "imported  %,d ticks and %,d bars into %s%s%n",

@@ -388,12 +388,17 @@ class AnalyseCommandTest {
 
         assertThat(run.out()).as(run.err()).contains("4 read, 4 accepted");
         assertThat(barsUpToTrades().stream().skip(1))
-                .containsExactly("A,1m,1704380400000,11,99,11,12,5,1", "A,1m,1704380460000,12,12,11,11,6,2", "A,1w,1704067200000,10,14,9,13,300,15");
+                .containsExactly(
+                        "A,1m,1704380400000,11,99,11,12,5,1",
+                        "A,1m,1704380460000,12,12,11,11,6,2",
+                        "A,1w,1704067200000,10,14,9,13,300,15");
     }
 
     @Test
     void aDividendLowersThePreviousClose() throws IOException {
-        Path file = Files.writeString(directory.resolve("A.csv"), "date,close,dividend\n2024-01-03,100,0\n2024-01-04,99,2\n2024-01-05,97,0\n");
+        Path file = Files.writeString(
+                directory.resolve("A.csv"),
+                "date,close,dividend\n2024-01-03,100,0\n2024-01-04,99,2\n2024-01-05,97,0\n");
 
         assertThat(run(file.toString()).out()).contains("3 read, 3 accepted");
 

@@ -172,25 +172,29 @@ final class HistoryImportCommandTest {
     }
 
     @Test
-void sparseCorrectionsReplaceOnlyTheirOwnBars() throws IOException {
-    assertThat(load(minutes(1, 1, 1))).as("a single bar has no length").isOne();
-    load(minutes(1, 30, 1));
-    load(minutes(1, 1, 100));
-    load(minutes(7, 3, 100));
-    load(BARS + "2025-02-03,A,1,1,1,1,5\n2025-02-10,A,1,1,1,1,5\n");
-    assertThat(load(minutes(5, 6, 1_000))).isOne();
+    void sparseCorrectionsReplaceOnlyTheirOwnBars() throws IOException {
+        assertThat(load(minutes(1, 1, 1))).as("a single bar has no length").isOne();
+        load(minutes(1, 30, 1));
+        load(minutes(1, 1, 100));
+        load(minutes(7, 3, 100));
+        load(BARS + "2025-02-03,A,1,1,1,1,5\n2025-02-10,A,1,1,1,1,5\n");
+        assertThat(load(minutes(5, 6, 1_000))).isOne();
 
-    assertThat(said).contains("seem to be 5m long", "--bar-length");
-    assertThat(query("SELECT count(*), sum(volume) FROM bars WHERE day = '2025-03-04'")).containsExactly("30,327");
-    assertThat(query("SELECT day FROM daily_bars ORDER BY day")).containsExactly("2025-02-03", "2025-02-10");
-}
+        assertThat(said).contains("seem to be 5m long", "--bar-length");
+        assertThat(query("SELECT count(*), sum(volume) FROM bars WHERE day = '2025-03-04'"))
+                .containsExactly("30,327");
+        assertThat(query("SELECT day FROM daily_bars ORDER BY day")).containsExactly("2025-02-03", "2025-02-10");
+    }
 
-private static String minutes(int step, int count, int volume) {
-    return IntStream.range(0, count).mapToObj(at -> Instant.parse("2025-03-04T15:00:00Z").plusSeconds(60L * step * at) + ",A,1,1,1,1," + volume + "\n").collect(Collectors.joining("", BARS, ""));
-}
+    private static String minutes(int step, int count, int volume) {
+        return IntStream.range(0, count)
+                .mapToObj(at -> Instant.parse("2025-03-04T15:00:00Z").plusSeconds(60L * step * at) + ",A,1,1,1,1,"
+                        + volume + "\n")
+                .collect(Collectors.joining("", BARS, ""));
+    }
 
-@Test
-void skipsABarThatHasNotEnded() throws IOException {
+    @Test
+    void skipsABarThatHasNotEnded() throws IOException {
         load(BARS + "2025-03-03,A,11,13,10,12,200\n2025-03-04,A,11,13,10,12,200\n2199-03-04,A,12,14,11,13,300\n");
         assertThat(said).contains("and 2 bars", "skipped   1 bars");
     }

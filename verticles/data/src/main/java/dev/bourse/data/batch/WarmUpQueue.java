@@ -68,7 +68,7 @@ public final class WarmUpQueue {
     }
 
     /** Call it when the feeds change. */
-public void mode(Mode next) {
+    public void mode(Mode next) {
         mode = next;
     }
 
@@ -103,9 +103,11 @@ public void mode(Mode next) {
     }
 
     /** The number of instruments with such a correction. */
-public int corrections() { return corrections.size(); }
+    public int corrections() {
+        return corrections.size();
+    }
 
-/** Whether warm-ups are waiting to be logged. */
+    /** Whether warm-ups are waiting to be logged. */
     public boolean hasQueued() {
         return !queued.isEmpty();
     }

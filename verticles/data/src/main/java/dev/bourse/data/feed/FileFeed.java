@@ -100,7 +100,11 @@ public final class FileFeed implements Feed {
         FeedContext active = started();
         FileReplay replay = gathering;
         if (replay == null) {
-            FileReplay created = new FileReplay(active, Objects.requireNonNull(recording), new ReplayPace(speed), Objects.requireNonNull(options).hints().calendar());
+            FileReplay created = new FileReplay(
+                    active,
+                    Objects.requireNonNull(recording),
+                    new ReplayPace(speed),
+                    Objects.requireNonNull(options).hints().calendar());
             replays.add(created);
             gathering = created;
             gather(active, created, 0, 1);

@@ -31,7 +31,7 @@ final class FileReplay {
     private final FeedContext context;
     private final Recording recording;
     private final ReplayPace pace;
-private final RegularHours hours;
+    private final RegularHours hours;
     private final Map<Integer, FeedPosition> after = new HashMap<>();
     private @Nullable TickBlock block;
     private Runnable afterBlock = () -> {};
@@ -44,7 +44,7 @@ private final RegularHours hours;
     private volatile @Nullable String failure;
 
     FileReplay(FeedContext context, Recording recording, ReplayPace pace, TradingCalendar calendar) {
-this.hours = new RegularHours(calendar);
+        this.hours = new RegularHours(calendar);
         this.context = context;
         this.recording = recording;
         this.pace = pace;
@@ -154,8 +154,16 @@ this.hours = new RegularHours(calendar);
                 return false;
             }
             BarRecord record = current.record(index);
-Result result = record != null ? offer(instrument, record) : context.intake()
-                    .offer(instrument, 1, tickTime, current.price(index), current.size(index), current.flags(index));
+            Result result = record != null
+                    ? offer(instrument, record)
+                    : context.intake()
+                            .offer(
+                                    instrument,
+                                    1,
+                                    tickTime,
+                                    current.price(index),
+                                    current.size(index),
+                                    current.flags(index));
             if (result == Result.FULL) {
                 return false;
             }
@@ -166,12 +174,12 @@ Result result = record != null ? offer(instrument, record) : context.intake()
     }
 
     /** Data version 4 has no dividends. */
-private Result offer(int instrument, BarRecord record) {
-    LiveTick tick = LiveTick.of(recording.universe().byId(instrument).orElseThrow(), record, hours);
-    return tick == null ? Result.ACCEPTED : context.intake().offer(tick);
-}
+    private Result offer(int instrument, BarRecord record) {
+        LiveTick tick = LiveTick.of(recording.universe().byId(instrument).orElseThrow(), record, hours);
+        return tick == null ? Result.ACCEPTED : context.intake().offer(tick);
+    }
 
-private static boolean isProcessed(FeedPosition processed, long tickTime, long tickPart) {
+    private static boolean isProcessed(FeedPosition processed, long tickTime, long tickPart) {
         long last = processed.mark(TIME);
         return tickTime < last || (tickTime == last && tickPart <= processed.mark(PART));
     }

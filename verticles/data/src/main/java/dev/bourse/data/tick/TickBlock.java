@@ -18,7 +18,7 @@ public final class TickBlock implements TickSink {
     private final long[] prices = new long[CAPACITY];
     private final long[] sizes = new long[CAPACITY];
     private final int[] flags = new int[CAPACITY];
-private final @Nullable BarRecord[] records = new BarRecord[CAPACITY];
+    private final @Nullable BarRecord[] records = new BarRecord[CAPACITY];
     private int size;
 
     public int size() {
@@ -68,7 +68,7 @@ private final @Nullable BarRecord[] records = new BarRecord[CAPACITY];
         prices[size] = price;
         sizes[size] = tickSize;
         flags[size] = tickFlags;
-records[size] = null;
+        records[size] = null;
         size++;
     }
 

@@ -83,33 +83,35 @@ final class PartitionBatcherTest {
         return taken;
     }
 
-@Test
-void aFirstTickWaitsForItsWarmUp() {
-    batcher.warmUps().mode(WarmUpQueue.Mode.LIVE);
-    assertThat(batcher.offer(OverflowPolicy.SHED, 1, 1, 1_000, 100, 10, 0, 0)).isFalse();
+    @Test
+    void aFirstTickWaitsForItsWarmUp() {
+        batcher.warmUps().mode(WarmUpQueue.Mode.LIVE);
+        assertThat(batcher.offer(OverflowPolicy.SHED, 1, 1, 1_000, 100, 10, 0, 0))
+                .isFalse();
 
-    batcher.warmUps().add(1, WarmUp.of(0, List.of()), batcher.warmUps().beginRequest());
-    batcher.flush(0);
-    offer(OverflowPolicy.SHED, 1, 100);
-    batcher.flush(0);
+        batcher.warmUps().add(1, WarmUp.of(0, List.of()), batcher.warmUps().beginRequest());
+        batcher.flush(0);
+        offer(OverflowPolicy.SHED, 1, 100);
+        batcher.flush(0);
 
-    assertThat(sent).containsExactly("0 [1#0@0x0]", "0 [1#1@100x10]");
-}
-
-@Test
-void aWarmUpCarriesExactlyTheTicksThatTheHistoryLacked() {
-    batcher.warmUps().beginRequest();
-    for (int price = 100; price < 102; price++) {
-        offer(OverflowPolicy.BLOCK, 1, price);
-        offer(OverflowPolicy.BLOCK, 2, price);
+        assertThat(sent).containsExactly("0 [1#0@0x0]", "0 [1#1@100x10]");
     }
-    offer(OverflowPolicy.BLOCK, 1, 102);
 
-    batcher.warmUps().add(1, WarmUp.of(0, List.of()), batches.getFirst().header().sequence());
-    batcher.flush(0);
+    @Test
+    void aWarmUpCarriesExactlyTheTicksThatTheHistoryLacked() {
+        batcher.warmUps().beginRequest();
+        for (int price = 100; price < 102; price++) {
+            offer(OverflowPolicy.BLOCK, 1, price);
+            offer(OverflowPolicy.BLOCK, 2, price);
+        }
+        offer(OverflowPolicy.BLOCK, 1, 102);
 
-    assertThat(sent).endsWith("0 [1#3@102x10]", "0 [1#0@0x0, 1#0@101x10, 1#0@102x10]");
-}
+        batcher.warmUps()
+                .add(1, WarmUp.of(0, List.of()), batches.getFirst().header().sequence());
+        batcher.flush(0);
+
+        assertThat(sent).endsWith("0 [1#3@102x10]", "0 [1#0@0x0, 1#0@101x10, 1#0@102x10]");
+    }
 
     @Test
     void aBarIsNeverSplitBetweenBatchesOrShed() {

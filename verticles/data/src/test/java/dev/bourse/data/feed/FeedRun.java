@@ -153,10 +153,12 @@ public final class FeedRun {
         }
 
         @Override
-public Result offer(int instrument, BarRecord bar) { return offer(instrument, 1, bar.time(), bar.close(), bar.volume(), 0); }
+        public Result offer(int instrument, BarRecord bar) {
+            return offer(instrument, 1, bar.time(), bar.close(), bar.volume(), 0);
+        }
 
-@Override
-public Result admit(LiveTick tick, Consumer<RecordVerdict> outcome) {
+        @Override
+        public Result admit(LiveTick tick, Consumer<RecordVerdict> outcome) {
             Result result = offer(tick);
             if (result == Result.ACCEPTED) {
                 outcome.accept(RecordVerdict.ACCEPTED);

@@ -155,7 +155,8 @@ final class QuerySandbox implements AutoCloseable {
                 throw new QueryException(
                         Reason.INVALID,
                         name
-                                + ": the bars of release 0.4.0 are not converted yet. Start Bourse, which converts them in the background");
+                                + ": the bars of release 0.4.0 are not converted yet. Start Bourse, which"
+                                + " converts them in the background");
             }
             if (all || words.contains(name)) {
                 define(name, history.barView(name));

@@ -159,7 +159,8 @@ public final class RecordedScores implements AutoCloseable {
         String period = "start >= " + from + " AND start < " + until;
         return """
         (FROM (SELECT symbol, date_trunc('minute', epoch_ms(start)) AS time, epoch_ms(start)::DATE AS day, kind, start,
-          open / pow(10, price_decimals) AS open, greatest(adjusted_until, if(%s, start, start + length - 1)) AS shares_at
+          open / pow(10, price_decimals) AS open, greatest(adjusted_until, if(%s, start, start + length - 1))
+            AS shares_at
         FROM (%s UNION ALL %s) WHERE NOT %s AND flags & %5$s <> %5$s) %6$s)
         """.formatted(
                         BarSql.has(BarRecord.COMPUTED),

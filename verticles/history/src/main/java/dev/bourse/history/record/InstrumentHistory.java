@@ -164,13 +164,16 @@ public final class InstrumentHistory {
     private List<BarRecord> records(List<BarRecord> rows, long from, long days) {
         List<BarRecord> records = intraday(rows, true);
         records.removeIf(bar -> bar.end() <= from);
-        Set<Long> dates = byDate(records).keySet();
-        List<BarRecord> daily = latest(
-                withOfficial(rollups.stream()
-                        .filter(rollup -> !dates.contains(rollup.start()))
-                        .toList()),
-                days);
-        records.addAll(daily);
+        Map<Long, List<BarRecord>> dates = byDate(records);
+        // Retention may have deleted some or all of a date's bars.
+        List<BarRecord> whole = rollups.stream()
+                .filter(rollup -> rollup.minutes()
+                        > dates.getOrDefault(rollup.start(), List.of()).size())
+                .toList();
+        whole.forEach(rollup -> dates.remove(rollup.start()));
+        records.clear();
+        dates.values().forEach(records::addAll);
+        records.addAll(latest(withOfficial(whole), days));
         records.addAll(actions);
         records.sort(ORDER);
         return adjusted(records, Long.MAX_VALUE);

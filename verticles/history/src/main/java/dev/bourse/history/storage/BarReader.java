@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBChunkedResult;
 import org.duckdb.DuckDBPreparedStatement;
@@ -40,6 +41,7 @@ public final class BarReader {
     /** Beyond this many rows, about 50 MB, a pass drops its later instruments. */
     private static final int MAX_ROWS = 700_000;
 
+    private static final int ROLLUP_DAYS = 60;
     private static final int ROLLUP_SYMBOLS = 1_000;
 
     private final HistoryFolder history;
@@ -89,7 +91,7 @@ public final class BarReader {
             ranges.add(new Range(item.symbols(), instruments.getLast().intradayFrom(), item.before()));
         }
         List<WarmUp> warmUps = new ArrayList<>();
-        for (BarColumns rows : load(BarSql.INTRADAY, unexpired(), ranges)) {
+        for (BarColumns rows : load(BarSql.INTRADAY, "true", ranges)) {
             long revision = ranges.get(warmUps.size()).symbols.stream()
                     .mapToLong(symbol -> imports.getOrDefault(symbol, 0L))
                     .max()
@@ -121,42 +123,60 @@ public final class BarReader {
                 .toList();
     }
 
-    /** What is left of an expired date must not replace its rollup. */
-    private String unexpired() throws IOException {
-        long expired = store.expiredUntil();
-        return expired == 0
-                ? "true"
-                : "(until > " + hours.at(expired - 1).end() + " OR " + BarSql.has(BarRecord.IMPORTED) + ")";
-    }
-
     /**
      * Stores the rollups that are out of date. Those of the latest day wait until it has not changed since
      * {@code idleMillis}.
      */
     public void rollUp(long idleMillis) throws IOException, SQLException {
+        store.useCalendar(calendar);
         String latest =
                 history.days(BarSql.INTRADAY).stream().max(String::compareTo).orElse("9999");
-        for (BarStore.StaleRollups day : store.staleRollups()) {
-            if (day.file().getFileName().toString().compareTo(latest) < 0
-                    || day.file().toFile().lastModified() <= idleMillis) {
-                store.locked(() -> rollUp(BarStore.staleRollups(day.file())));
-            }
+        Predicate<BarStore.StaleRollups> isDue =
+                day -> day.file().getFileName().toString().compareTo(latest) < 0
+                        || day.file().toFile().lastModified() <= idleMillis;
+        while (store.staleRollups().stream().anyMatch(isDue)) {
+            store.locked(() ->
+                    rollUpOldest(store.staleRollups().stream().filter(isDue).toList()));
         }
     }
 
-    private void rollUp(BarStore.StaleRollups stale) throws IOException, SQLException {
-        long from = hours.at(stale.from()).start();
-        long until = hours.at(stale.until() - 1).end();
+    /** Each query has a fixed cost, so days with few symbols are rolled up together. */
+    private void rollUpOldest(List<BarStore.StaleRollups> due) throws IOException, SQLException {
+        SortedSet<String> symbols = new TreeSet<>();
+        int days = 0;
+        for (; days < due.size(); days++) {
+            long span = (due.get(days).from() - due.getFirst().from()) / BarStore.DAY;
+            if (span > ROLLUP_DAYS
+                    || span * (symbols.size() + due.get(days).symbols().size()) > ROLLUP_SYMBOLS) {
+                break;
+            }
+            symbols.addAll(due.get(days).symbols());
+        }
+        if (days > 0) {
+            rollUp(
+                    symbols,
+                    hours.at(due.getFirst().from()).start(),
+                    hours.at(due.get(days - 1).until() - 1).end());
+        }
+        for (BarStore.StaleRollups day : due.subList(0, days)) {
+            Files.delete(day.file());
+        }
+    }
+
+    private void rollUp(SortedSet<String> stale, long from, long until) throws IOException, SQLException {
+        if (files(BarSql.INTRADAY, from, until).isEmpty()) {
+            return;
+        }
         long version = store.nextVersion();
         long expired = store.expiredUntil();
         InstrumentHistory.Query query = new InstrumentHistory.Query(
                 new Scale(Split.PRICE_DECIMALS, Split.PRICE_DECIMALS, 0), until, Map.of(), false);
-        List<String> symbols = files(BarSql.INTRADAY, from, until).isEmpty() ? List.of() : List.copyOf(stale.symbols());
+        List<String> symbols = List.copyOf(stale);
         for (int done = 0; done < symbols.size(); ) {
             List<String> next = symbols.subList(done, Math.min(symbols.size(), done + ROLLUP_SYMBOLS));
-            List<BarColumns> splits = load(
+            List<BarColumns> dated = load(
                     BarSql.DATED,
-                    BarSql.is(Kind.SPLIT),
+                    from < expired ? "NOT " + BarSql.is(Kind.DAILY) : BarSql.is(Kind.SPLIT),
                     next.stream()
                             .map(symbol -> new Range(List.of(symbol), from - BarStore.DAY, Long.MAX_VALUE))
                             .toList());
@@ -167,15 +187,24 @@ public final class BarReader {
                             .map(symbol -> new Range(List.of(symbol), from, until))
                             .toList());
             for (int at = 0; at < bars.size(); at++, done++) {
-                for (BarRecord rollup : new InstrumentHistory(calendar, hours, query, splits.get(at), from)
+                for (BarRecord rollup : new InstrumentHistory(calendar, hours, query, dated.get(at), from)
                         .rollUp(bars.get(at), from, until)) {
-                    // An expired date is incomplete, so its earlier rollup wins.
-                    store.add(next.get(at), rollup.start() < expired ? -version : version, rollup);
+                    if (rollup.start() >= expired
+                            || dated.get(at).stream().noneMatch(stored -> isMoreComplete(stored, rollup))) {
+                        store.add(next.get(at), version, rollup);
+                    }
                 }
             }
         }
         store.commit();
-        Files.delete(stale.file());
+    }
+
+    /** What is left of an expired date must not replace its rollup. */
+    private boolean isMoreComplete(BarRecord stored, BarRecord rollup) {
+        return stored.kind() == Kind.ROLLUP
+                && stored.start() == hours.nameOf(rollup.time())
+                && stored.minutes() > rollup.minutes()
+                && !stored.has(BarRecord.IMPORTED);
     }
 
     private List<String> files(String table, long from, long until) {

@@ -14,11 +14,13 @@ import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarRecord.Kind;
 import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.time.Clock;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +150,10 @@ public final class BarStore implements AutoCloseable {
         for (Path text : bars) {
             execute("INSERT INTO staged SELECT DISTINCT " + BarSql.COLUMNS + " FROM ("
                     + HistorySql.journals(HistoryTable.NEW_BARS, List.of(text.toString()), false) + ")");
-            commit(); locked(() -> Files.delete(text)); } return ticks.size() + bars.size();
+            commit();
+            locked(() -> Files.delete(text));
+        }
+        return ticks.size() + bars.size();
     }
 
     private List<Path> journals(HistoryTable table, long segment) {
@@ -166,7 +171,8 @@ public final class BarStore implements AutoCloseable {
                 SELECT epoch_ms(time), symbol, first, last + 1, flags, coalesce(open, price, 0),
                   coalesce(greatest(high, open, close), price, 0), coalesce(least(low, open, close), price, 0),
                   coalesce(close, price, 0), coalesce(volume, 0), coalesce(buy_volume, 0), coalesce(sell_volume, 0),
-                  turnover, trades, any_flags, coalesce(seconds, 0) FROM (%s)
+                  turnover, trades, any_flags, coalesce(seconds, 0),
+                  count(*) OVER (PARTITION BY symbol, time::DATE) = 1 FROM (%s)
                 """.formatted(TickSql.bars(ticks, minutes)))) {
             while (row.next()) {
                 BarRecord bar = bar(row, row.getInt(5) | origin | BarRecord.COMPUTED | BarRecord.HAS_TURNOVER);
@@ -175,14 +181,32 @@ public final class BarStore implements AutoCloseable {
                             row.getString(2),
                             version,
                             LegacyBars.ofTicks(bar, row.getInt(15), row.getBigDecimal(16), hours));
+                } else if (row.getBoolean(17) && isTopicOfDailyBars(row.getString(2), bar)) {
+                    add(
+                            row.getString(2),
+                            version,
+                            BarRecord.of(
+                                    Kind.DAILY,
+                                    hours.at(bar.time()).start(),
+                                    bar.end(),
+                                    bar.prices(),
+                                    BigDecimal.ZERO,
+                                    BarRecord.COMPUTED));
                 } else {
-
                     add(new BarVersion(row.getLong(1), row.getString(2), row.getLong(1) + MINUTE, version, bar));
                 }
                 bars += bar.has(BarRecord.PARTIAL | BarRecord.MIDS | BarRecord.DELETED) ? 0 : 1;
             }
         }
         return bars;
+    }
+
+    /** A derived topic's only value of a day, at the very end of the date, comes from daily bars. */
+    private boolean isTopicOfDailyBars(String symbol, BarRecord bar) {
+        return Instrument.isDerived(symbol)
+                && bar.end() == hours.at(bar.time()).end()
+                && !Files.exists(history.day(
+                        BarSql.INTRADAY, LocalDate.ofEpochDay(bar.time() / DAY).toString()));
     }
 
     /** Reads an intraday bar from columns 3, 4 and 6 to 14. */
@@ -246,10 +270,11 @@ public final class BarStore implements AutoCloseable {
     }
 
     private List<String[]> stagedPartitions() throws SQLException {
-        
-        return texts(
-                        "SELECT if(intraday, '%s ' || day, '%s ' || date_trunc('year', day)::DATE) AS name FROM (SELECT DISTINCT time::DATE AS day, %s AS intraday FROM staged) GROUP BY name ORDER BY name"
-                                .formatted(BarSql.INTRADAY, BarSql.DATED, BarSql.is(Kind.INTRADAY)))
+
+        return texts(("SELECT if(intraday, '%s ' || day, '%s ' || date_trunc('year', day)::DATE) AS name"
+                                + " FROM (SELECT DISTINCT time::DATE AS day, %s AS intraday FROM staged) GROUP"
+                                + " BY name ORDER BY name")
+                        .formatted(BarSql.INTRADAY, BarSql.DATED, BarSql.is(Kind.INTRADAY)))
                 .stream()
                 .map(name -> name.split(" ", 2))
                 .toList();
@@ -258,17 +283,17 @@ public final class BarStore implements AutoCloseable {
     /** Defines {@code fresh}, a partition's staged rows, and {@code earlier}, the stored ones that they may overlap. */
     private void select(String table, String day) throws SQLException {
         boolean intraday = table.equals(BarSql.INTRADAY);
-        execute(
-                "CREATE OR REPLACE VIEW fresh AS SELECT *, false AS superseded FROM staged WHERE (%s) = %s AND time >= '%s' AND time < '%s'"
-                        .formatted(
-                                BarSql.is(Kind.INTRADAY),
-                                intraday,
-                                day,
-                                intraday
-                                        ? LocalDate.parse(day).plusDays(1)
-                                        : LocalDate.parse(day).plusYears(1)));
-        String range = texts(
-                        "SELECT format('until > {} AND time < epoch_ms({})', epoch_ms(min(time)), max(until)) FROM fresh")
+        execute(("CREATE OR REPLACE VIEW fresh AS SELECT *, false AS superseded FROM staged WHERE (%s) = %s"
+                        + " AND time >= '%s' AND time < '%s'")
+                .formatted(
+                        BarSql.is(Kind.INTRADAY),
+                        intraday,
+                        day,
+                        intraday
+                                ? LocalDate.parse(day).plusDays(1)
+                                : LocalDate.parse(day).plusYears(1)));
+        String range = texts("SELECT format('until > {} AND time < epoch_ms({})', epoch_ms(min(time)),"
+                        + " max(until)) FROM fresh")
                 .getFirst();
         execute("""
             CREATE OR REPLACE TABLE earlier AS SELECT * EXCLUDE (day) FROM (FROM (%s) WHERE %s) o SEMI JOIN (
@@ -285,7 +310,8 @@ public final class BarStore implements AutoCloseable {
         if (count("FROM earlier") > 0
                 || count("SELECT 1 FROM fresh GROUP BY symbol HAVING min(version) < max(version)") > 0) {
             execute("""
-                CREATE OR REPLACE TABLE added AS SELECT * EXCLUDE (content, since) FROM (SELECT *, %1$s AS content FROM fresh)
+                CREATE OR REPLACE TABLE added AS SELECT * EXCLUDE (content, since) FROM (SELECT *, %1$s AS
+                  content FROM fresh)
                 ANTI JOIN (SELECT %1$s AS content, version FROM earlier) USING (content, version)
                 JOIN (SELECT %1$s AS content, min(version) AS since FROM (%2$s) GROUP BY ALL) USING (content)
                 WHERE version = since OR %3$s OR %4$s;
@@ -298,13 +324,14 @@ public final class BarStore implements AutoCloseable {
                             BarSql.losers("FROM earlier UNION ALL FROM added"),
                             KEY));
             rows = "FROM added ANTI JOIN losers" + KEY
-                    + " UNION ALL SELECT * REPLACE (true AS superseded) FROM (FROM earlier UNION ALL FROM added) SEMI JOIN losers"
+                    + " UNION ALL SELECT * REPLACE (true AS superseded) FROM (FROM earlier UNION ALL FROM"
+                    + " added) SEMI JOIN losers"
                     + KEY;
             replaced = count("FROM earlier SEMI JOIN losers" + KEY + " WHERE NOT "
                     + BarSql.has(BarRecord.DELETED | BarRecord.PARTIAL | BarRecord.MIDS));
         }
         if (count(rows) > 0) {
-            invalidateRollups();
+            invalidateRollups("FROM fresh");
             long next = history.segments(table, day).stream()
                             .mapToLong(Segments::last)
                             .max()
@@ -316,11 +343,12 @@ public final class BarStore implements AutoCloseable {
     }
 
     /** A split changes a rollup only if it falls between the date's bars, but it is rare enough. */
-    private void invalidateRollups() throws IOException, SQLException {
+    private void invalidateRollups(String rows) throws IOException, SQLException {
         for (String day : texts("""
-                SELECT concat_ws(chr(10), epoch_ms(start)::DATE, min(start), max(start + length), string_agg(DISTINCT symbol, chr(10)))
-                FROM fresh WHERE %s OR %s GROUP BY epoch_ms(start)::DATE
-                """.formatted(BarSql.is(Kind.INTRADAY), BarSql.is(Kind.SPLIT)))) {
+                SELECT concat_ws(chr(10), epoch_ms(start)::DATE, min(start), max(start + length),
+                  string_agg(DISTINCT symbol, chr(10)))
+                FROM (%s) WHERE %s OR %s GROUP BY epoch_ms(start)::DATE
+                """.formatted(rows, BarSql.is(Kind.INTRADAY), BarSql.is(Kind.SPLIT)))) {
             List<String> lines = day.lines().toList();
             StaleRollups added =
                     parse(notes().resolve("stale").resolve(lines.getFirst()), lines.subList(1, lines.size()));
@@ -333,19 +361,30 @@ public final class BarStore implements AutoCloseable {
         }
     }
 
+    /** Marks all rollups as out of date if they were computed with other sessions. */
+    void useCalendar(TradingCalendar calendar) throws IOException, SQLException {
+        Path file = notes().resolve("calendar");
+        if (Files.exists(file) && Files.readString(file).equals(calendar.toString())) {
+            return;
+        }
+        for (String day : Files.exists(file) ? history.days(BarSql.INTRADAY) : List.<String>of()) {
+            // The whole UTC day, because its bars may have counted for a neighbouring date.
+            locked(() -> invalidateRollups("SELECT symbol, kind, epoch_ms(day) AS start, " + DAY + " AS length FROM ("
+                    + BarSql.versions(history.paths(BarSql.INTRADAY, day::equals)) + ")"));
+        }
+        PrivateFiles.replace(file, calendar.toString());
+    }
+
     /** Oldest first. */
     List<StaleRollups> staleRollups() throws IOException {
         List<StaleRollups> all = new ArrayList<>();
         for (String day : HistoryFolder.names(notes().resolve("stale"))) {
             if (HistoryFiles.day(HistoryFiles.dayFolder(day)).isPresent()) {
-                all.add(staleRollups(notes().resolve("stale").resolve(day)));
+                Path file = notes().resolve("stale").resolve(day);
+                all.add(parse(file, Files.readAllLines(file)));
             }
         }
         return all;
-    }
-
-    static StaleRollups staleRollups(Path file) throws IOException {
-        return parse(file, Files.readAllLines(file));
     }
 
     private static StaleRollups parse(Path file, List<String> lines) {
@@ -372,7 +411,8 @@ public final class BarStore implements AutoCloseable {
                     List<String> paths = history.paths(table, day, run);
                     String rows = idle
                             ? BarSql.live(paths, "true")
-                                    + " UNION ALL FROM (%s) WHERE superseded AND NOT %s QUALIFY version = min(version) OVER (PARTITION BY %s)"
+                                    + (" UNION ALL FROM (%s) WHERE superseded AND NOT %s QUALIFY version ="
+                                                    + " min(version) OVER (PARTITION BY %s)")
                                             .formatted(BarSql.versions(paths), BarSql.DERIVED, BarSql.CONTENT)
                             : BarSql.versions(paths);
                     publish(
@@ -476,8 +516,11 @@ public final class BarStore implements AutoCloseable {
     }
 
     /** Runs a query, which sees the staged rows. */
-List<String> texts(String query) throws SQLException {
-if (appender != null) { appender.close(); appender = null; }
+    List<String> texts(String query) throws SQLException {
+        if (appender != null) {
+            appender.close();
+            appender = null;
+        }
         try (Statement statement = connection().createStatement()) {
             return QueryValues.texts(statement, query);
         }

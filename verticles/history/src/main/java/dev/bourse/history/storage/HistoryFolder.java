@@ -211,12 +211,23 @@ public record HistoryFolder(Path path) {
                         TickSql.bars("FROM unconverted UNION ALL " + earlierTicks, TickSql.minutes("FROM unconverted")),
                         BarSql.has(BarRecord.PARTIAL | BarRecord.MIDS),
                         intraday);
-        String view = Objects.requireNonNull(BarSql.VIEWS.get(name)).formatted(
-    current(BarSql.INTRADAY, recent.negate(), decimals, intraday) + " AND day < '" + latest + "' UNION ALL BY NAME " + current(BarSql.INTRADAY, recent, decimals, computed) + " AND day >= '" + latest + "'",
-    "SELECT * REPLACE (time::DATE AS day) " + current(BarSql.DATED, year -> true, decimals, journal + "NOT " + BarSql.is(BarRecord.Kind.INTRADAY)));
-return name.equals("splits") ? view + " UNION " + TickSql.splits(newTicks) : view; }
+        String view = Objects.requireNonNull(BarSql.VIEWS.get(name))
+                .formatted(
+                        current(BarSql.INTRADAY, recent.negate(), decimals, intraday) + " AND day < '" + latest
+                                + "' UNION ALL BY NAME " + current(BarSql.INTRADAY, recent, decimals, computed)
+                                + " AND day >= '" + latest + "'",
+                        "SELECT * REPLACE (time::DATE AS day) "
+                                + current(
+                                        BarSql.DATED,
+                                        year -> true,
+                                        decimals,
+                                        journal + "NOT " + BarSql.is(BarRecord.Kind.INTRADAY)));
+        return name.equals("splits") ? view + " UNION " + TickSql.splits(newTicks) : view;
+    }
 
-private String current(String table, Predicate<String> days, int decimals, String pending) { return BarSql.current(BarSql.readable(BarSql.live(paths(table, days), "true"), decimals), pending); }
+    private String current(String table, Predicate<String> days, int decimals, String pending) {
+        return BarSql.current(BarSql.readable(BarSql.live(paths(table, days), "true"), decimals), pending);
+    }
 
     /** The absolute paths of the Parquet files of some days, in order. */
     public List<String> paths(String table, Predicate<String> days) {

@@ -67,8 +67,8 @@ public final class HistoryImport implements AutoCloseable {
     private long day = -1;
     private long bars;
     private long unfinished;
-private long storedPeriod;
-private long longestIntraday;
+    private long storedPeriod;
+    private long longestIntraday;
     private long ticks;
     private long replaced;
     private long leftOut;
@@ -161,9 +161,11 @@ private long longestIntraday;
     /** Takes a bar or a corporate action. A symbol's bars come in the order of time, and do not overlap. */
     public void add(String symbol, BarRecord record) {
         if (record.kind() == BarRecord.Kind.INTRADAY && record.end() - record.start() == 1) {
-    throw new IllegalArgumentException("the length of a single bar cannot be inferred. State it with --bar-length");
-}
-long complete = record.kind() == BarRecord.Kind.DAILY ? hours.at(record.time()).close() : record.time();
+            throw new IllegalArgumentException(
+                    "the length of a single bar cannot be inferred. State it with --bar-length");
+        }
+        long complete =
+                record.kind() == BarRecord.Kind.DAILY ? hours.at(record.time()).close() : record.time();
         if (complete > version / 1_000_000) {
             unfinished++;
             return;
@@ -176,7 +178,8 @@ long complete = record.kind() == BarRecord.Kind.DAILY ? hours.at(record.time()).
         symbols.add(symbol);
         if (record.kind().isBar()) {
             bars++;
-longestIntraday = Math.max(longestIntraday, record.kind() == BarRecord.Kind.INTRADAY ? record.end() - record.start() : 0);
+            longestIntraday = Math.max(
+                    longestIntraday, record.kind() == BarRecord.Kind.INTRADAY ? record.end() - record.start() : 0);
             BarRecord before = latestBars.put(symbol, record);
             if (before == null) {
                 firstBars.put(symbol, record.time());
@@ -197,11 +200,12 @@ longestIntraday = Math.max(longestIntraday, record.kind() == BarRecord.Kind.INTR
     /** Deletes a symbol's records of one kind whose keys start in {@code [from, until)}, in epoch milliseconds. */
     public void delete(String symbol, BarRecord.Kind kind, long from, long until) throws IOException, SQLException {
         String table = kind == BarRecord.Kind.INTRADAY ? BarSql.INTRADAY : BarSql.DATED;
-        
+
         String zeros = String.join(", ", Collections.nCopies(BarColumns.WIDTH - 4, "0"));
         store.locked(() -> store.execute("""
         INSERT INTO staged SELECT time, symbol, until, %s, kind, %s, min(start), max(length), %s FROM (%s)
-        WHERE symbol = %s AND %s AND NOT %s AND epoch_ms(time) >= %s AND epoch_ms(time) < %s GROUP BY time, symbol, until, kind
+        WHERE symbol = %s AND %s AND NOT %s AND epoch_ms(time) >= %s AND epoch_ms(time) < %s GROUP BY time,
+          symbol, until, kind
         """.formatted(
                         version,
                         BarRecord.DELETED | BarRecord.IMPORTED,
@@ -219,33 +223,46 @@ longestIntraday = Math.max(longestIntraday, record.kind() == BarRecord.Kind.INTR
     }
 
     /** The usual length of the latest stored bars in milliseconds, or 0 if there are none. */
-public long storedPeriod() throws IOException, SQLException {
-    Optional<String> latest = history.days(BarSql.INTRADAY).stream().max(String::compareTo);
-    if (latest.isEmpty() && history.journalNames(HistoryTable.NEW_BARS.wireName()).isEmpty()) {
-        return history.days(BarSql.DATED).isEmpty() ? 0 : BarStore.DAY;
+    public long storedPeriod() throws IOException, SQLException {
+        Optional<String> latest = history.days(BarSql.INTRADAY).stream().max(String::compareTo);
+        if (latest.isEmpty()
+                && history.journalNames(HistoryTable.NEW_BARS.wireName()).isEmpty()) {
+            return history.days(BarSql.DATED).isEmpty() ? 0 : BarStore.DAY;
+        }
+        store.locked(() -> storedPeriod = Long.parseLong(store.texts(
+                        "SELECT coalesce(mode(until - epoch_ms(time)), %s) FROM (%s) WHERE %s AND symbol NOT LIKE '^%%'"
+                                .formatted(
+                                        BarStore.DAY,
+                                        stored(BarSql.INTRADAY, latest.orElse("")::equals),
+                                        BarSql.is(BarRecord.Kind.INTRADAY)))
+                .getFirst()));
+        return storedPeriod;
     }
-    store.locked(() -> storedPeriod = Long.parseLong(store.texts("SELECT coalesce(mode(until - epoch_ms(time)), %s) FROM (%s) WHERE %s AND symbol NOT LIKE '^%%'"
-        .formatted(BarStore.DAY, stored(BarSql.INTRADAY, latest.orElse("")::equals), BarSql.is(BarRecord.Kind.INTRADAY))).getFirst()));
-    return storedPeriod;
-}
 
-/** Rejects bars that would replace shorter ones, since corrections of every fifth minute look like five-minute bars. */
-public void requireSamePeriod() throws IOException, SQLException {
-    if (longestIntraday > storedPeriod && storedPeriod > 0) {
-        store.locked(() -> {
-            for (String bar : store.texts("SELECT format('{} at {} UTC', symbol, time) FROM staged n JOIN (" + stored(BarSql.INTRADAY, any -> true) + ") o USING (symbol, time, kind) WHERE o.until < n.until LIMIT 1")) {
-                throw new IllegalArgumentException("the bars seem to be " + BarSize.parse(longestIntraday + "ms") + " long, but would replace shorter ones, such as " + bar + ". State their length with --bar-length");
-            }
-        });
+    /**
+     * Rejects bars that would replace shorter ones, since corrections of every fifth minute look like five-minute bars.
+     */
+    public void requireSamePeriod() throws IOException, SQLException {
+        if (longestIntraday > storedPeriod && storedPeriod > 0) {
+            store.locked(() -> {
+                for (String bar : store.texts("SELECT format('{} at {} UTC', symbol, time) FROM staged n JOIN ("
+                        + stored(BarSql.INTRADAY, any -> true)
+                        + ") o USING (symbol, time, kind) WHERE o.until < n.until LIMIT 1")) {
+                    throw new IllegalArgumentException("the bars seem to be " + BarSize.parse(longestIntraday + "ms")
+                            + " long, but would replace shorter ones, such as " + bar
+                            + ". State their length with --bar-length");
+                }
+            });
+        }
     }
-}
 
-/** Selects the current rows of some days, and all that the recorder has not converted yet. */
-private String stored(String table, Predicate<String> days) {
-    return BarSql.live(history.paths(table, days), "true") + " UNION ALL BY NAME " + HistorySql.rows(HistoryTable.NEW_BARS, history.files(HistoryTable.NEW_BARS.wireName()));
-}
+    /** Selects the current rows of some days, and all that the recorder has not converted yet. */
+    private String stored(String table, Predicate<String> days) {
+        return BarSql.live(history.paths(table, days), "true") + " UNION ALL BY NAME "
+                + HistorySql.rows(HistoryTable.NEW_BARS, history.files(HistoryTable.NEW_BARS.wireName()));
+    }
 
-/** Writes what is left, and makes a running service recompute the symbols. */
+    /** Writes what is left, and makes a running service recompute the symbols. */
     public Result finish() throws IOException, SQLException {
         finishDay();
         replaced += store.commit();

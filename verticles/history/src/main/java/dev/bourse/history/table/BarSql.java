@@ -49,7 +49,8 @@ public final class BarSql {
 
     /** Equal for a record and its resend. The start of a daily bar depends on the calendar of its import. */
     public static final String CONTENT =
-            ("hash(symbol, time, until, kind, flags & ~%s, if(kind = %s, start, 0), price_decimals, open, high, low, close,"
+            ("hash(symbol, time, until, kind, flags & ~%s, if(kind = %s, start, 0), price_decimals,"
+                            + " open, high, low, close,"
                             + " size_decimals, volume, turnover_decimals, turnover, trades)")
                     .formatted(BarRecord.IMPORTED, Kind.SPLIT.ordinal());
 
@@ -63,14 +64,16 @@ public final class BarSql {
     public static final Map<String, String> VIEWS = Map.of(
             "bars",
                     BAR
-                            + ", period, adjusted_until FROM (%1$s UNION ALL BY NAME SELECT * REPLACE (began::DATE AS day, began AS time) FROM (%2$s) WHERE "
+                            + ", period, adjusted_until FROM (%1$s UNION ALL BY NAME SELECT * REPLACE"
+                            + " (began::DATE AS day, began AS time) FROM (%2$s) WHERE "
                             + is(Kind.DAILY) + ")",
             "daily_bars",
                     BAR + ", " + is(Kind.DAILY)
                             + " AS official, adjusted_until FROM (%2$s) WHERE close IS NOT NULL AND kind >= "
                             + Kind.DAILY.ordinal() + " QUALIFY kind = min(kind) OVER (PARTITION BY day, symbol)",
             "splits",
-                    "SELECT began::DATE AS day, began AS time, symbol, close::BIGINT AS new_shares, volume::BIGINT AS old_shares FROM (%2$s) WHERE "
+                    "SELECT began::DATE AS day, began AS time, symbol, close::BIGINT AS new_shares,"
+                            + " volume::BIGINT AS old_shares FROM (%2$s) WHERE "
                             + is(Kind.SPLIT),
             "dividends", "SELECT day, time, symbol, close AS amount FROM (%2$s) WHERE " + is(Kind.DIVIDEND));
 

@@ -80,7 +80,8 @@ public final class TickSql {
 
     /** The symbols and minutes of some ticks. */
     public static String minutes(String ticks) {
-        return "SELECT symbol, date_trunc('minute', time) AS minute, bool_or(kind IS NULL OR kind = 'cancel') AS traded FROM ("
+        return "SELECT symbol, date_trunc('minute', time) AS minute, bool_or(kind IS NULL OR kind ="
+                + " 'cancel') AS traded FROM ("
                 + ticks + ") GROUP BY ALL";
     }
 

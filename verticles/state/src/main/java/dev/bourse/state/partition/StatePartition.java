@@ -348,9 +348,10 @@ public final class StatePartition {
         };
         if (seeds.payload(from) instanceof WarmUp warmUp) {
             state.warmUp(warmUp, seeds, from, seeded);
-if (state.newestTime() + state.delay() > watermark) {
-// The history has let it catch up.
-state.arrivedAt(watermark); }
+            if (state.newestTime() + state.delay() > watermark) {
+                // The history has let it catch up.
+                state.arrivedAt(watermark);
+            }
             return;
         }
         // Version 4 logged seeds as ticks. The warm-up after the version switch replaces those without a sequence.

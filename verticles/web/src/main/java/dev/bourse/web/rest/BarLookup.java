@@ -27,8 +27,8 @@ public record BarLookup(
     /** With an end time, this many of the newest bars of the analysis are searched. */
     private static final int SEARCHED_BARS = 5_000;
 
-/** The most bars that the state group returns. */
-static final int MAX_BARS = SEARCHED_BARS + Indicator.WARM_UP_BARS;
+    /** The most bars that the state group returns. */
+    static final int MAX_BARS = SEARCHED_BARS + Indicator.WARM_UP_BARS;
 
     /** Bars, oldest first. */
     public record Found(List<Bar> invented, List<Bar> real) {

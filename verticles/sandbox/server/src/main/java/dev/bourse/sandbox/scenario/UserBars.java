@@ -166,9 +166,9 @@ public final class UserBars {
         }
 
         void add(FileTick tick, int max) {
-if (tick.bar != null && tick.isMarketEvent()) {
-bars.addLast(tick.scaledBar().toBar());
-}
+            if (tick.bar != null && tick.isMarketEvent()) {
+                bars.addLast(tick.scaledBar().toBar());
+            }
             if (bars.size() > max) {
                 bars.removeFirst();
             }
