@@ -94,6 +94,12 @@ final class LogRecorder implements HistoryRecorder {
     private volatile LogPosition[] durable;
 
     private long nextPass = -1;
+    /**
+     * Whether a batch has entries since the stored position. Warm-ups add no rows, but push earlier batches out of the
+     * log.
+     */
+    private volatile boolean advanced;
+
     private long passes;
     private int passesAfterStop;
     private long unknownSince;
@@ -321,6 +327,9 @@ final class LogRecorder implements HistoryRecorder {
             return false;
         }
         batches.add(batch, position.repeats() ? recorded : BatchRows.Filter.ALL);
+        if (batch.size() > 0) {
+            advanced = true;
+        }
         bars.ifPresent(recorder -> recorder.add((TickBatch) batch, batches));
         positions[partition] = position.after(batch.header().sequence());
         return true;
@@ -344,7 +353,7 @@ final class LogRecorder implements HistoryRecorder {
         List<Promise<Void>> reached = flush && isAwaited() ? bars.orElseThrow().reached(positions) : List.of();
         // The position also advances without ticks, so it is written at each flush.
         boolean rolls = !reached.isEmpty() || (flush && table.isDue());
-        if (unwritten() == 0 && !rolls) {
+        if (!advanced && !rolls) {
             return Future.succeededFuture();
         }
         String position = LogPosition.format(positions, created);
@@ -381,6 +390,7 @@ final class LogRecorder implements HistoryRecorder {
         }
         table.write(rows, position);
         table.sync();
+        advanced = false;
         durable = positions.clone();
     }
 }

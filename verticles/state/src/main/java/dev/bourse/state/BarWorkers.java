@@ -20,11 +20,14 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,11 +36,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the work on {@link DetachedSeries} for all partitions of a process, off the event loops. Each lane runs one task
- * at a time and then rests, so its CPU time is bounded. Users take turns. Thread-safe.
+ * at a time and then rests, so its CPU time is bounded. The history gets one query at a time. Users take turns.
+ * Thread-safe.
  */
 final class BarWorkers {
 
     private static final Logger LOG = LoggerFactory.getLogger(BarWorkers.class);
+
+    /** Partitions whose instruments can share the history queries of one user. */
+    private static final int HISTORY_TASKS = 16;
+
+    private static final int QUERY_INSTRUMENTS = 320;
 
     private final Vertx vertx;
 
@@ -49,6 +58,14 @@ final class BarWorkers {
     /** In milliseconds of work. A typical scan fits into the burst, and a flood of them gets a fifth of a core. */
     private final TokenBucket memoryWarmUps = new TokenBucket(200, 4_000, Clock.SYSTEM.monotonicNanos());
 
+    /** Instruments of all partitions that wait for the history. Used on the context. */
+    private final List<Query> waiting = new ArrayList<>();
+
+    /** In milliseconds of queries, so that a flood of scans gets a third of the history's time. */
+    private final TokenBucket historyWarmUps = new TokenBucket(333, 30_000, Clock.SYSTEM.monotonicNanos());
+
+    private boolean fetching;
+
     /** Slow work has its own lanes, so that it cannot delay indicators that are already loaded. */
     enum Lane {
         UPDATE,
@@ -59,7 +76,7 @@ final class BarWorkers {
     /** A series with the bars to read. */
     record Task(Instrument instrument, DetachedSeries series, BarSnapshot bars) {}
 
-    private record Query(Task task, DetachedSeries.OlderBars older) {
+    private record Query(Task task, DetachedSeries.OlderBars older, Promise<Void> done) {
         WarmUpRequest.Item item() {
             return new WarmUpRequest.Item(
                     task.instrument().symbols(), task.bars().scale(), older.before(), true);
@@ -74,7 +91,9 @@ final class BarWorkers {
                     lane,
                     new FairPool(
                             "indicator tasks",
-                            FairPool.Shares.inParts(1, 1),
+                            lane == Lane.HISTORY_WARM_UP
+                                    ? FairPool.Shares.inParts(2 * HISTORY_TASKS, 2)
+                                    : FairPool.Shares.inParts(1, 1),
                             FairPool.Shares.inParts(Integer.MAX_VALUE, 1)));
         }
     }
@@ -94,7 +113,7 @@ final class BarWorkers {
     }
 
     private Future<Void> rest(Lane lane, long workedMillis) {
-        long millis = workedMillis / 2;
+        long millis = lane == Lane.HISTORY_WARM_UP ? 0 : workedMillis / 2;
         if (lane == Lane.MEMORY_WARM_UP) {
             memoryWarmUps.charge(workedMillis);
             millis = Math.max(millis, TimeUnit.NANOSECONDS.toMillis(memoryWarmUps.take(Clock.SYSTEM.monotonicNanos())));
@@ -126,19 +145,33 @@ final class BarWorkers {
         tasks.forEach(task -> task.series()
                 .olderBars(task.bars())
                 .ifPresentOrElse(
-                        older -> queries.add(new Query(task, older)),
+                        older -> queries.add(new Query(task, older, Promise.promise())),
                         () -> task.series().warmUp(task.bars(), Optional.empty())));
         return queries;
     }
 
     private Future<?> warmUp(List<Query> queries) {
-        if (queries.isEmpty()) {
-            return Future.succeededFuture();
+        waiting.addAll(queries);
+        fetch();
+        return Future.join(queries.stream().map(query -> query.done.future()).toList());
+    }
+
+    /** The store is sorted by symbol, so a query takes neighbouring instruments from all partitions. */
+    private void fetch() {
+        if (fetching || waiting.isEmpty()) {
+            return;
         }
-        BarSize size = queries.getFirst().task.bars().size();
+        fetching = true;
+        long started = Clock.SYSTEM.monotonicMillis();
+        BarSize size = waiting.getFirst().task.bars().size();
+        List<Query> queries = waiting.stream()
+                .filter(query -> query.task.bars().size().equals(size))
+                .sorted(Comparator.comparing(query -> query.task.instrument().symbol()))
+                .limit(QUERY_INSTRUMENTS)
+                .toList();
         int count =
                 queries.stream().mapToInt(query -> query.older.count()).max().orElseThrow();
-        return new WarmUpRequest(
+        new WarmUpRequest(
                         queries.stream().map(Query::item).toList(), Map.of(size.toString(), count), false, new long[0])
                 .send(vertx)
                 .map(WarmUpRequest.Response::warmUps)
@@ -148,20 +181,32 @@ final class BarWorkers {
                     }
                     return Collections.nCopies(queries.size(), WarmUp.of(0, List.of()));
                 })
-                .compose(warmUps -> vertx.executeBlocking(
-                        () -> {
-                            for (int index = 0; index < warmUps.size(); index++) {
-                                Task task = queries.get(index).task;
-                                task.series()
-                                        .warmUp(
-                                                task.bars(),
-                                                Optional.of(warmUps.get(index).lookback(size).stream()
-                                                        .map(BarRecord::toBar)
-                                                        .toList()));
-                            }
-                            return queries.subList(warmUps.size(), queries.size());
-                        },
-                        false))
-                .compose(this::warmUp);
+                .onSuccess(warmUps -> {
+                    Set<Promise<Void>> covered = new HashSet<>();
+                    for (int index = 0; index < warmUps.size(); index++) {
+                        Query query = queries.get(index);
+                        WarmUp warmUp = warmUps.get(index);
+                        covered.add(query.done);
+                        vertx.<Void>executeBlocking(() -> {
+                                    query.task
+                                            .series()
+                                            .warmUp(
+                                                    query.task.bars(),
+                                                    Optional.of(warmUp.lookback(size).stream()
+                                                            .map(BarRecord::toBar)
+                                                            .toList()));
+                                    return null;
+                                })
+                                .onComplete(query.done);
+                    }
+                    waiting.removeIf(query -> covered.contains(query.done));
+                    historyWarmUps.charge(Clock.SYSTEM.monotonicMillis() - started);
+                    vertx.setTimer(
+                            1 + TimeUnit.NANOSECONDS.toMillis(historyWarmUps.take(Clock.SYSTEM.monotonicNanos())),
+                            rested -> {
+                                fetching = false;
+                                fetch();
+                            });
+                });
     }
 }

@@ -121,7 +121,7 @@ final class DetachedInput {
         for (List<Entry> part : due.stream()
                 .filter(selected)
                 .sorted(Comparator.comparing(entry -> entry.state.instrument().symbol()))
-                .gather(Gatherers.windowFixed(TASK_INSTRUMENTS))
+                .gather(Gatherers.windowFixed(TASK_INSTRUMENTS * (lane == Lane.HISTORY_WARM_UP ? 2 : 1)))
                 .toList()) {
             done = done.compose(before -> shared.workers()
                             .run(

@@ -120,7 +120,7 @@ final class StateCheckpointer {
     /** A batch was applied, and its states were sent. */
     void applied(TickBatch batch) {
         lastApplied = batch.header().sequence();
-        schedule.applied(batch.size());
+        schedule.applied(batch);
         if (!inProgress && (hurried || schedule.due(clock.monotonicMillis()))) {
             begin();
         }

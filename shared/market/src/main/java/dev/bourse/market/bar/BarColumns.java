@@ -53,7 +53,7 @@ public final class BarColumns extends AbstractList<BarRecord> implements RandomA
                 if (column.length == 1 && column[0] == row[index]) {
                     continue;
                 }
-                columns[index] = Arrays.copyOf(column, Math.max(expectedSize, size + size / 2 + 1));
+                columns[index] = Arrays.copyOf(column, Math.max(expectedSize, 2 * size));
                 Arrays.fill(columns[index], column.length, size, column[0]);
             }
             columns[index][size] = row[index];

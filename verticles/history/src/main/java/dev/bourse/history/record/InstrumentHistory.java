@@ -164,7 +164,7 @@ public final class InstrumentHistory {
     private List<BarRecord> records(List<BarRecord> rows, long from, long days) {
         List<BarRecord> records = intraday(rows, true);
         records.removeIf(bar -> bar.end() <= from);
-        Map<Long, List<BarRecord>> dates = byDate(records);
+        NavigableMap<Long, List<BarRecord>> dates = byDate(records);
         // Retention may have deleted some or all of a date's bars.
         List<BarRecord> whole = rollups.stream()
                 .filter(rollup -> rollup.minutes()
@@ -172,11 +172,16 @@ public final class InstrumentHistory {
                 .toList();
         whole.forEach(rollup -> dates.remove(rollup.start()));
         records.clear();
-        dates.values().forEach(records::addAll);
-        records.addAll(latest(withOfficial(whole), days));
-        records.addAll(actions);
+        dates.forEach((start, raw) -> {
+            List<BarRecord> bars = adjusted(raw, Long.MAX_VALUE);
+            // Twelve sessions of one-second bars would not fit the log.
+            records.addAll(
+                    bars.size() > 2 * DAY / MINUTE && start < dates.lastKey() ? resample(bars, BarSize.MINUTE) : bars);
+        });
+        records.addAll(adjusted(latest(withOfficial(whole), days), Long.MAX_VALUE));
+        records.addAll(adjusted(actions, Long.MAX_VALUE));
         records.sort(ORDER);
-        return adjusted(records, Long.MAX_VALUE);
+        return records;
     }
 
     private List<BarRecord> daily(List<BarRecord> intraday) {

@@ -28,6 +28,7 @@ import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBChunkedResult;
 import org.duckdb.DuckDBPreparedStatement;
@@ -41,6 +42,10 @@ public final class BarReader {
     /** Beyond this many rows, about 50 MB, a pass drops its later instruments. */
     private static final int MAX_ROWS = 700_000;
 
+    private static final int[] ALL = IntStream.range(0, BarColumns.WIDTH).toArray();
+    private static final int[] VARYING = Stream.of("start", "length", "open", "high", "low", "close", "volume")
+            .mapToInt(BarSql.VALUES::indexOf)
+            .toArray();
     private static final int ROLLUP_DAYS = 60;
     private static final int ROLLUP_SYMBOLS = 1_000;
 
@@ -234,7 +239,10 @@ public final class BarReader {
             return result;
         }
         String sql = """
-            SELECT %s, item FROM (SELECT * REPLACE (if(%s OR %s, start, epoch_ms(time)) AS start) FROM (%s))
+            SELECT %s, item, if((buy_volume | sell_volume | turnover | trades | minutes | adjusted_until) = 0,
+                  ((((flags << 16) + item) * 8 + kind) * 64 + (price_decimals & 63)) * 64 + (size_decimals &
+                    63), -1) AS shape
+                FROM (SELECT * REPLACE (if(%s OR %s, start, epoch_ms(time)) AS start) FROM (%s))
             JOIN (VALUES %s) wanted(item, symbol, since, cutoff) USING (symbol)
             WHERE until > since AND epoch_ms(time) < cutoff
             """.formatted(
@@ -249,7 +257,7 @@ public final class BarReader {
         try (DuckDBPreparedStatement statement =
                         store.connection().prepareStatement(sql).unwrap(DuckDBPreparedStatement.class);
                 DuckDBChunkedResult chunks = statement.query()) {
-            DuckDBReadableVector[] columns = new DuckDBReadableVector[BarColumns.WIDTH + 1];
+            DuckDBReadableVector[] columns = new DuckDBReadableVector[BarColumns.WIDTH + 2];
             while (chunks.nextChunk()) {
                 Arrays.setAll(columns, chunks.chunk()::vector);
                 add(columns, result);
@@ -262,12 +270,18 @@ public final class BarReader {
         return result;
     }
 
+    /** The driver takes a lock for each value, so only the varying columns are read while rows have the same shape. */
     private static void add(DuckDBReadableVector[] columns, List<BarColumns> result) {
         long[] values = new long[BarColumns.WIDTH];
+        long previous = -1;
+        int item = 0;
         for (long row = 0, rows = columns[0].rowCount(); row < rows; row++) {
-            int item = columns[BarColumns.WIDTH].getInt(row);
+            long shape = columns[BarColumns.WIDTH + 1].getLong(row);
+            boolean same = shape == previous && shape >= 0;
+            previous = shape;
+            item = same ? item : columns[BarColumns.WIDTH].getInt(row);
             if (item < result.size()) {
-                for (int column = 0; column < values.length; column++) {
+                for (int column : same ? VARYING : ALL) {
                     values[column] = columns[column].getLong(row);
                 }
                 result.get(item).addRow(values);

@@ -33,6 +33,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -71,6 +72,7 @@ public final class BarStore implements AutoCloseable {
     private final Set<List<String>> retained = new HashSet<>();
     private @Nullable Connection connection;
     private @Nullable DuckDBAppender appender;
+    private @Nullable DuckDBConnection staging;
     private long latestVersion;
 
     /** Work on the store. */
@@ -106,7 +108,12 @@ public final class BarStore implements AutoCloseable {
 
     private void add(BarVersion row) throws SQLException {
         if (appender == null) {
-            appender = connection().unwrap(DuckDBConnection.class).createAppender("staged");
+            // A connection of its own, so that all rows share one transaction, and their source can be a running query.
+            staging = connection().unwrap(DuckDBConnection.class).duplicate();
+            try (Statement statement = staging.createStatement()) {
+                statement.execute("BEGIN");
+            }
+            appender = staging.createAppender("staged");
         }
         appender.beginRow()
                 .appendEpochMicros(row.time() * 1_000)
@@ -520,6 +527,10 @@ public final class BarStore implements AutoCloseable {
         if (appender != null) {
             appender.close();
             appender = null;
+            try (Connection open = Objects.requireNonNull(staging);
+                    Statement statement = open.createStatement()) {
+                statement.execute("COMMIT");
+            }
         }
         try (Statement statement = connection().createStatement()) {
             return QueryValues.texts(statement, query);
@@ -535,11 +546,10 @@ public final class BarStore implements AutoCloseable {
     /** Frees the memory, and drops the staged rows. The store can still be used afterwards. */
     @Override
     public void close() throws SQLException {
-        Connection open = connection;
-        connection = null;
-        appender = null;
-        if (open != null) {
-            open.close();
+        try (Connection _ = connection;
+                Connection _ = staging) {
+            connection = null;
+            appender = null;
         }
     }
 }

@@ -13,6 +13,8 @@ import java.util.Map;
  * for the same one. Times are milliseconds since 1970. Used by one thread.
  */
 public final class MarketCalendar {
+    private static final long MINUTE = 60_000;
+
     private final TradingCalendar calendar;
     private final RegularHours hours;
     private final Map<BarSize, Intervals> cache = new HashMap<>();
@@ -56,7 +58,11 @@ public final class MarketCalendar {
 
         /** The start of the interval for a time. After this call, {@link #end} returns its end. */
         public long start(long time) {
-            if (time < start || time >= end) {
+            if (end - start == MINUTE && time >= end && time < end + MINUTE && size.equals(BarSize.MINUTE)) {
+                // The next minute needs no calendar, which would take an eighth of a warm-up.
+                start = end;
+                end += MINUTE;
+            } else if (time < start || time >= end) {
                 Interval found =
                         size.isOfDates() ? byDate.computeIfAbsent(hours.at(time).start(), this::find) : find(time);
                 start = found.start().toEpochMilli();

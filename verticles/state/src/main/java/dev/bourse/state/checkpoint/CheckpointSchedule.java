@@ -1,5 +1,9 @@
 package dev.bourse.state.checkpoint;
 
+import dev.bourse.market.bar.BarRecord;
+import dev.bourse.market.bar.WarmUp;
+import dev.bourse.market.message.TickBatch;
+
 /**
  * Decides when the next checkpoint is due. This is after the interval if the ticks since the last one take at least a
  * quarter of its size. If they take less, it is after 12 intervals. So large checkpoints are not written for a few
@@ -35,9 +39,21 @@ public final class CheckpointSchedule {
     }
 
     /** A batch of {@code size} ticks was applied. */
-    public void applied(int size) {
+    void applied(int size) {
         bytes += BATCH_BYTES + (long) size * TICK_BYTES;
         ticks |= size > 0;
+    }
+
+    /** A batch was applied. Its bars and warm-ups take more room in the log than ticks do. */
+    public void applied(TickBatch batch) {
+        applied(batch.size());
+        for (int i = 0; i < batch.size(); i++) {
+            bytes += switch (batch.payload(i)) {
+                case null -> 0;
+                case BarRecord _ -> TICK_BYTES;
+                case WarmUp warmUp -> warmUp.bytes();
+            };
+        }
     }
 
     /** Whether a checkpoint is due. */

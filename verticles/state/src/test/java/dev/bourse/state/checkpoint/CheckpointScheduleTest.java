@@ -2,6 +2,11 @@ package dev.bourse.state.checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.market.bar.WarmUp;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatchBuilder;
+import dev.bourse.market.message.TickFlags;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -46,5 +51,17 @@ class CheckpointScheduleTest {
         assertThat(pace.due(INTERVAL)).isTrue();
         pace.taken(1 << 20, INTERVAL);
         assertThat(pace.due(2 * INTERVAL)).isFalse();
+    }
+
+    @Test
+    void warmUpsCountWithTheirSizeSoThatTheyCannotFillTheLog() {
+        CheckpointSchedule small = new CheckpointSchedule(5_000, 4_000, 0);
+        TickBatchBuilder batch = new TickBatchBuilder(1);
+        batch.add(0, 0, 0, 0, 0, TickFlags.SEED, 0);
+        batch.attach(new WarmUp(0, 0, 0, new byte[1_000], Map.of()));
+
+        small.applied(batch.build(new BatchHeader(0, 1, 1, 0, 0, 0)));
+
+        assertThat(small.due(0)).isTrue();
     }
 }
