@@ -3,7 +3,7 @@ package dev.bourse.data;
 import dev.bourse.data.batch.WarmUpQueue;
 import dev.bourse.data.batch.WarmUpQueue.Wait;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.cluster.Node;

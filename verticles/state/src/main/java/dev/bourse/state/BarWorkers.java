@@ -175,12 +175,7 @@ final class BarWorkers {
                         queries.stream().map(Query::item).toList(), Map.of(size.toString(), count), false, new long[0])
                 .send(vertx)
                 .map(WarmUpRequest.Response::warmUps)
-                .otherwise(failure -> {
-                    if (!(failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS)) {
-                        LOG.warn("state: the history query for a warm-up failed: {}", failure.getMessage());
-                    }
-                    return Collections.nCopies(queries.size(), WarmUp.of(0, List.of()));
-                })
+                .otherwise(failure -> Collections.nCopies(queries.size(), unavailable(failure)))
                 .onSuccess(warmUps -> {
                     Set<Promise<Void>> covered = new HashSet<>();
                     for (int index = 0; index < warmUps.size(); index++) {
@@ -208,5 +203,12 @@ final class BarWorkers {
                                 fetch();
                             });
                 });
+    }
+
+    private static WarmUp unavailable(Throwable failure) {
+        if (!(failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS)) {
+            LOG.warn("state: the history query for a warm-up failed: {}", failure.getMessage());
+        }
+        return WarmUp.of(0, List.of());
     }
 }

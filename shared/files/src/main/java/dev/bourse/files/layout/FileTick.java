@@ -2,7 +2,7 @@ package dev.bourse.files.layout;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarRecord;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.bourse.market.bar;
 
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.bourse.market.bar;
 
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -3,6 +3,7 @@ package dev.bourse.market.message;
 import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.indicator.IndicatorKind;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Scale;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.bourse.market.message;
 
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Scale;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 

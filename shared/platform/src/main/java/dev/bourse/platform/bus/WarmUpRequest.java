@@ -2,7 +2,7 @@ package dev.bourse.platform.bus;
 
 import dev.bourse.market.bar.BarColumns;
 import dev.bourse.market.bar.WarmUp;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.snapshot.ByteSnapshot;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -71,6 +71,22 @@ public final class FolderLock implements Closeable {
         }
     }
 
+    /**
+     * Waits until other processes have released a folder, and locks it. The caller must exclude this process's other
+     * threads.
+     */
+    public static Closeable await(Path folder) throws IOException {
+        FileChannel channel =
+                PrivateFiles.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            channel.lock();
+            return channel;
+        } catch (IOException | RuntimeException failure) {
+            channel.close();
+            throw failure;
+        }
+    }
+
     /** Returns whether a process has the lock of a folder. It needs no right to write. */
     public static boolean isHeld(Path folder) throws IOException {
         if (!Files.exists(folder.resolve(FILE))) {

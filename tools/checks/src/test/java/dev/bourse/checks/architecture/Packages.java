@@ -164,6 +164,8 @@ final class Packages {
     /** Types that compare the time of day with that of another process, as for the latency of a hop. */
     static final String[] STAMPING = {
         "dev.bourse.platform.time.Clock",
+        "dev.bourse.data.feed.HttpTickRequest",
+        "dev.bourse.history.storage.BarStore",
         "dev.bourse.platform.telemetry.LatencyMonitor",
         "dev.bourse.bench.pipeline.Feeder",
         "dev.bourse.bench.pipeline.PipelineRun",

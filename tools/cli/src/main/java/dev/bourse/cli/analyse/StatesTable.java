@@ -4,7 +4,7 @@ import dev.bourse.files.table.Column;
 import dev.bourse.files.table.TableFormat;
 import dev.bourse.files.table.TableWriter;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;

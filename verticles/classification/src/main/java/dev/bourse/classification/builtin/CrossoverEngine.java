@@ -7,7 +7,7 @@ import dev.bourse.classification.engine.RuleResult;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.payload.TextPayload;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import java.io.IOException;

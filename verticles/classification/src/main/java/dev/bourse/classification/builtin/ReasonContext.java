@@ -3,7 +3,7 @@ package dev.bourse.classification.builtin;
 import dev.bourse.classification.engine.Rule;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.market.indicator.IndicatorKind;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
 

@@ -1,7 +1,7 @@
 package dev.bourse.classification.engine;
 
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;

@@ -11,7 +11,7 @@ import dev.bourse.market.bar.RegularHours.Day;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.bus.WarmUpRequest;
 import java.io.IOException;

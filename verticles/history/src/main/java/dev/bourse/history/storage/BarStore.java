@@ -19,12 +19,11 @@ import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.time.Clock;
+import java.io.Closeable;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -498,11 +497,7 @@ public final class BarStore implements AutoCloseable {
         }
         synchronized (WRITER) {
             // Outside the directories that user queries can open, and so could lock.
-            try (FileChannel file = PrivateFiles.open(
-                    PrivateFiles.folder(history.journal("writer")).resolve(FolderLock.FILE),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE)) {
-                file.lock();
+            try (Closeable _ = FolderLock.await(PrivateFiles.folder(history.journal("writer")))) {
                 task.run();
             }
         }

@@ -1,7 +1,7 @@
 package dev.bourse.state.bar;
 
 import dev.bourse.market.bar.BarSize;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 

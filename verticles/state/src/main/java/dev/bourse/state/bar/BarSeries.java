@@ -4,7 +4,7 @@ import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.IndicatorCalculator;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarJoin;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import java.util.ArrayList;
 import java.util.List;
 

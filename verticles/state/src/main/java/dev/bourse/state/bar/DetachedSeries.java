@@ -4,7 +4,7 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.indicator.IndicatorCalculator;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;

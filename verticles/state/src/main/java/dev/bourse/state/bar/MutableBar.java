@@ -3,7 +3,7 @@ package dev.bourse.state.bar;
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarRecord;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;

@@ -2,7 +2,7 @@ package dev.bourse.state.bar;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.indicator.IndicatorCalculator;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;

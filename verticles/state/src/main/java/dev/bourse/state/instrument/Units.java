@@ -6,7 +6,7 @@ import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;

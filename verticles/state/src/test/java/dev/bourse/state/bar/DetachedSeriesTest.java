@@ -12,7 +12,7 @@ import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.indicator.IndicatorKind;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.ByteSnapshot;

@@ -4,7 +4,7 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import java.math.BigDecimal;

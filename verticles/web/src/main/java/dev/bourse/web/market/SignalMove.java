@@ -2,7 +2,7 @@ package dev.bourse.web.market;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
 import dev.bourse.market.message.SignalReason;

@@ -4,7 +4,7 @@ import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateDecimals;

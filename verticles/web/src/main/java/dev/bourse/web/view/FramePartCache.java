@@ -1,7 +1,7 @@
 package dev.bourse.web.view;
 
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
 import dev.bourse.market.message.SignalReason;

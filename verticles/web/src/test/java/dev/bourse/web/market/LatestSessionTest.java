@@ -3,7 +3,7 @@ package dev.bourse.web.market;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.market.message.Scale;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.web.StateBatches;
 import java.time.Instant;

@@ -1,6 +1,6 @@
-package dev.bourse.market.message;
+package dev.bourse.market.instrument;
 
-import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateField;
 
 /**
  * The decimals of an instrument's values.
