@@ -6,6 +6,7 @@ import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.RegistryInstruments;
 import dev.bourse.data.resume.PartitionRecovery;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import dev.bourse.platform.telemetry.Health;
@@ -84,6 +85,13 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
                 .compose(rejections -> feeds.start(options.feeds(), context, instruments, rejections));
         node.vertx().setPeriodic(HEARTBEAT_MILLIS, beat -> heartbeat());
         node.vertx().eventBus().consumer(reportAddress(node), this::answerReport);
+        node.vertx()
+                .eventBus()
+                .<Integer>consumer(
+                        WarmUpRequest.GAPS,
+                        gap -> Optional.ofNullable(pipelines.get(gap.body()))
+                                .ifPresent(
+                                        pipeline -> pipeline.batcher().recent().forgetBars()));
         node.telemetry().health().ready("data", this::ready);
         measure(node.telemetry());
 

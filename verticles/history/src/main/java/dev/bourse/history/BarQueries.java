@@ -44,7 +44,7 @@ final class BarQueries {
     private static final long SILENT_MILLIS = 150_000;
 
     private final Vertx vertx;
-    private final HistoryFolder history;
+
     private final ParquetFiles files;
     private final BarStore store;
     private final BarReader reader;
@@ -66,7 +66,7 @@ final class BarQueries {
             Supplier<Optional<Simulation>> simulation,
             Future<LogRecorder> recorder) {
         this.vertx = node.vertx();
-        this.history = history;
+
         this.files = files;
         this.simulation = simulation;
         this.recorder = recorder;

@@ -7,6 +7,7 @@ import dev.bourse.market.message.Batch;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.registry.LogLineage;
 import dev.bourse.platform.cluster.registry.MapType;
@@ -290,6 +291,7 @@ final class LogRecorder implements HistoryRecorder {
                 return;
             }
             lost.add(slice.missing(position.sequence()));
+            bars.ifPresent(any -> vertx.eventBus().publish(WarmUpRequest.GAPS, partition));
             LOG.error(
                     "history: partition {}: the signal pipeline dropped {} batches of {} before they were recorded",
                     partition,

@@ -30,6 +30,9 @@ public record WarmUpRequest(List<Item> items, Map<String, Integer> lookbacks, bo
     /** Takes {@link Versions}, and responds with the number of those that were already stored. */
     public static final String STORED = "history.stored";
 
+    /** The history publishes the number of a partition here if it has missed some of its batches. */
+    public static final String GAPS = "history.gaps";
+
     private static final long TIMEOUT_MILLIS = 120_000;
 
     /**

@@ -45,6 +45,11 @@ final class Fingerprints {
                 .anyMatch(time -> time >= from && time < until);
     }
 
+    void clear() {
+        forgotten = forgottenWithout(size);
+        size = 0;
+    }
+
     boolean hasForgotten(long time) {
         return time / 1_000 <= forgotten;
     }

@@ -84,6 +84,11 @@ public final class RecentRecords {
         };
     }
 
+    /** Leaves it to the history to recognise resends of the bars so far, so that a vendor can fill a gap in it. */
+    public void forgetBars() {
+        byInstrument.values().forEach(series -> series.bars.clear());
+    }
+
     /** Remembers a record that goes into the log. */
     public void add(LiveTick tick) {
         seriesOf(tick).add(tick, share(IN_MEMORY));

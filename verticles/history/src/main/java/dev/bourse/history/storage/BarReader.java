@@ -24,7 +24,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -147,7 +147,7 @@ public final class BarReader {
 
     /** Each query has a fixed cost, so days with few symbols are rolled up together. */
     private void rollUpOldest(List<BarStore.StaleRollups> due) throws IOException, SQLException {
-        SortedSet<String> symbols = new TreeSet<>();
+        NavigableSet<String> symbols = new TreeSet<>();
         int days = 0;
         for (; days < due.size(); days++) {
             long span = (due.get(days).from() - due.getFirst().from()) / BarStore.DAY;
@@ -168,7 +168,7 @@ public final class BarReader {
         }
     }
 
-    private void rollUp(SortedSet<String> stale, long from, long until) throws IOException, SQLException {
+    private void rollUp(NavigableSet<String> stale, long from, long until) throws IOException, SQLException {
         if (files(BarSql.INTRADAY, from, until).isEmpty()) {
             return;
         }
@@ -224,7 +224,7 @@ public final class BarReader {
     private List<BarColumns> load(String table, String condition, List<Range> ranges) throws SQLException {
         List<BarColumns> result = new ArrayList<>();
         StringJoiner wanted = new StringJoiner(", ");
-        SortedSet<String> symbols = new TreeSet<>();
+        NavigableSet<String> symbols = new TreeSet<>();
         for (Range range : ranges) {
             range.symbols.forEach(symbol -> wanted.add(
                     "(%s, %s, %s, %s)".formatted(result.size(), HistorySql.quoted(symbol), range.from, range.until)));

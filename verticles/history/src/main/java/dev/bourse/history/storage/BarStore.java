@@ -32,9 +32,9 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -84,7 +84,7 @@ public final class BarStore implements AutoCloseable {
      *
      * @param file records them, and is named after their UTC day
      */
-    record StaleRollups(Path file, long from, long until, SortedSet<String> symbols) {}
+    record StaleRollups(Path file, long from, long until, NavigableSet<String> symbols) {}
 
     /** @param work a directory for this writer's temporary files */
     public BarStore(HistoryFolder history, TradingCalendar calendar, Path work, int threads) {
