@@ -130,6 +130,8 @@ class CorrectionsIT {
         post(trade("05T10:00:11", 102, 4));
         awaitSession("volume", "5007");
         awaitSession("trades", "4");
+        post(trade("04T15:00:00", 98, 1).replace("trade", "cancel"));
+        awaitSession("previousClose", "99");
     }
 
     @Test

@@ -180,7 +180,7 @@ final class HistoryImportCommandTest {
         load(BARS + "2025-02-03,A,1,1,1,1,5\n2025-02-10,A,1,1,1,1,5\n");
         assertThat(load(minutes(5, 6, 1_000))).isOne();
 
-        assertThat(said).contains("seem to be 5m long", "--bar-length");
+        assertThat(said).contains("seems to last 300 s", "--bar-length");
         assertThat(query("SELECT count(*), sum(volume) FROM bars WHERE day = '2025-03-04'"))
                 .containsExactly("30,327");
         assertThat(query("SELECT day FROM daily_bars ORDER BY day")).containsExactly("2025-02-03", "2025-02-10");

@@ -68,7 +68,7 @@ public final class BarReader {
     public List<WarmUp> read(WarmUpRequest request) throws IOException, SQLException {
         // Read first, so that an import that completes meanwhile causes another warm-up.
         Map<String, Long> imports = request.rebuilds() ? history.importRevisions(0) : Map.of();
-        List<BarStore.StaleRollups> stale = store.staleRollups();
+        List<BarStore.StaleRollups> stale = BarStore.staleRollups(history);
         Map<BarSize, Integer> lookbacks = new HashMap<>();
         request.lookbacks().forEach((size, count) -> lookbacks.put(BarSize.parse(size), count));
         boolean daily = request.rebuilds() || lookbacks.keySet().stream().anyMatch(BarSize::isOfDates);
@@ -139,9 +139,9 @@ public final class BarReader {
         Predicate<BarStore.StaleRollups> isDue =
                 day -> day.file().getFileName().toString().compareTo(latest) < 0
                         || day.file().toFile().lastModified() <= idleMillis;
-        while (store.staleRollups().stream().anyMatch(isDue)) {
-            store.locked(() ->
-                    rollUpOldest(store.staleRollups().stream().filter(isDue).toList()));
+        while (BarStore.staleRollups(history).stream().anyMatch(isDue)) {
+            store.locked(() -> rollUpOldest(
+                    BarStore.staleRollups(history).stream().filter(isDue).toList()));
         }
     }
 

@@ -21,8 +21,10 @@ import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.time.Clock;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -381,13 +383,19 @@ public final class BarStore implements AutoCloseable {
         PrivateFiles.replace(file, calendar.toString());
     }
 
-    /** Oldest first. */
-    List<StaleRollups> staleRollups() throws IOException {
+    /** Oldest first. Any process can call it. */
+    static List<StaleRollups> staleRollups(HistoryFolder history) {
+        Path folder = history.journal(BarSql.INTRADAY).resolve("stale");
         List<StaleRollups> all = new ArrayList<>();
-        for (String day : HistoryFolder.names(notes().resolve("stale"))) {
-            if (HistoryFiles.day(HistoryFiles.dayFolder(day)).isPresent()) {
-                Path file = notes().resolve("stale").resolve(day);
-                all.add(parse(file, Files.readAllLines(file)));
+        for (String day : HistoryFolder.names(folder)) {
+            try {
+                if (HistoryFiles.day(HistoryFiles.dayFolder(day)).isPresent()) {
+                    all.add(parse(folder.resolve(day), Files.readAllLines(folder.resolve(day))));
+                }
+            } catch (NoSuchFileException rolledUp) {
+                return staleRollups(history);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
             }
         }
         return all;
@@ -441,7 +449,7 @@ public final class BarStore implements AutoCloseable {
             long end = LocalDate.parse(day).plusDays(1).toEpochDay() * DAY;
             if (LocalDate.parse(day).isBefore(oldest)
                     && !retained.contains(history.paths(BarSql.INTRADAY, day, history.segments(BarSql.INTRADAY, day)))
-                    && staleRollups().stream().noneMatch(stale -> stale.from < end + DAY)) {
+                    && staleRollups(history).stream().noneMatch(stale -> stale.from < end + DAY)) {
                 locked(() -> expire(files, day, end));
             }
         }

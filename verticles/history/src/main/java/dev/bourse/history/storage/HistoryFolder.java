@@ -226,7 +226,27 @@ public record HistoryFolder(Path path) {
     }
 
     private String current(String table, Predicate<String> days, int decimals, String pending) {
-        return BarSql.current(BarSql.readable(BarSql.live(paths(table, days), "true"), decimals), pending);
+        return BarSql.current(
+                BarSql.readable(
+                        BarSql.live(paths(table, days), table.equals(BarSql.DATED) ? withoutStaleRollups() : "true"),
+                        decimals),
+                pending);
+    }
+
+    /** The condition that hides the rollups whose bars have changed since. */
+    private String withoutStaleRollups() {
+        List<BarStore.StaleRollups> stale = BarStore.staleRollups(this);
+        return stale.isEmpty()
+                ? "true"
+                : "NOT (%s AND start + length BETWEEN %s AND %s AND symbol IN %s)"
+                        .formatted(
+                                BarSql.is(BarRecord.Kind.ROLLUP),
+                                stale.getFirst().from() + 1,
+                                stale.getLast().until() + BarStore.DAY - 1,
+                                HistorySql.list(stale.stream()
+                                        .flatMap(day -> day.symbols().stream())
+                                        .distinct()
+                                        .toList()));
     }
 
     /** The absolute paths of the Parquet files of some days, in order. */

@@ -10,7 +10,6 @@ import dev.bourse.history.table.ImportSql;
 import dev.bourse.history.table.TickSql;
 import dev.bourse.market.bar.BarColumns;
 import dev.bourse.market.bar.BarRecord;
-import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
@@ -68,7 +67,7 @@ public final class HistoryImport implements AutoCloseable {
     private long bars;
     private long unfinished;
     private long storedPeriod;
-    private long longestIntraday;
+
     private long ticks;
     private long replaced;
     private long leftOut;
@@ -178,8 +177,7 @@ public final class HistoryImport implements AutoCloseable {
         symbols.add(symbol);
         if (record.kind().isBar()) {
             bars++;
-            longestIntraday = Math.max(
-                    longestIntraday, record.kind() == BarRecord.Kind.INTRADAY ? record.end() - record.start() : 0);
+
             BarRecord before = latestBars.put(symbol, record);
             if (before == null) {
                 firstBars.put(symbol, record.time());
@@ -239,21 +237,23 @@ public final class HistoryImport implements AutoCloseable {
         return storedPeriod;
     }
 
-    /**
-     * Rejects bars that would replace shorter ones, since corrections of every fifth minute look like five-minute bars.
-     */
+    /** Rejects bars that would replace those of another length. Corrections of every fifth minute look like 5m bars. */
     public void requireSamePeriod() throws IOException, SQLException {
-        if (longestIntraday > storedPeriod && storedPeriod > 0) {
-            store.locked(() -> {
-                for (String bar : store.texts("SELECT format('{} at {} UTC', symbol, time) FROM staged n JOIN ("
-                        + stored(BarSql.INTRADAY, any -> true)
-                        + ") o USING (symbol, time, kind) WHERE o.until < n.until LIMIT 1")) {
-                    throw new IllegalArgumentException("the bars seem to be " + BarSize.parse(longestIntraday + "ms")
-                            + " long, but would replace shorter ones, such as " + bar
-                            + ". State their length with --bar-length");
-                }
-            });
-        }
+        String intraday = "FROM staged WHERE " + BarSql.is(BarRecord.Kind.INTRADAY) + " AND NOT " + BarSql.DERIVED;
+        List<String> days =
+                store.texts("SELECT day::VARCHAR FROM (SELECT DISTINCT time::DATE AS day " + intraday + ")");
+        store.locked(() -> {
+            List<String> found = store.texts(
+                    """
+            SELECT format('{} at {} UTC seems to last {} s, but the stored one lasts {} s', symbol, time,
+              n.length // 1000, (o.until - epoch_ms(time)) // 1000)
+            FROM (%s) n JOIN (FROM (%s) WHERE NOT %s) o USING (symbol, time, kind) WHERE o.until <> n.until LIMIT 1
+            """.formatted(intraday, stored(BarSql.INTRADAY, days::contains), BarSql.has(BarRecord.DELETED)));
+            if (!found.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "the bar of " + found.getFirst() + ". State the length with --bar-length");
+            }
+        });
     }
 
     /** Selects the current rows of some days, and all that the recorder has not converted yet. */

@@ -269,7 +269,9 @@ public final class InstrumentState {
 
     private TickOutcome applyTick(long time, long price, long size, int flags) {
         TickOutcome outcome = isValid(time, price, size) ? dispatch(time, price, size, flags) : TickOutcome.INVALID;
-        stale |= outcome == TickOutcome.ESTIMATED;
+        // The history has trades that were never kept here.
+        stale |= TickFlags.kind(flags) == TickFlags.CANCEL
+                && (outcome != TickOutcome.CORRECTED || time < sessionStart());
         boolean restates = TickFlags.kind(flags) == TickFlags.CANCEL
                 || (version >= 5 && isTooLate(TickFlags.TRADE, time) && TickFlags.isTrade(flags));
         return applied(outcome, restates ? Math.max(time, newestTime) : time);
