@@ -208,7 +208,7 @@ public final class BarReader {
     private boolean isMoreComplete(BarRecord stored, BarRecord rollup) {
         return stored.kind() == Kind.ROLLUP
                 && stored.start() == hours.nameOf(rollup.time())
-                && stored.minutes() > rollup.minutes()
+                && stored.minutes() >= rollup.minutes() + (rollup.has(BarRecord.IMPORTED) ? 1 : 0)
                 && !stored.has(BarRecord.IMPORTED);
     }
 

@@ -38,6 +38,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
@@ -213,8 +214,10 @@ public final class BarStore implements AutoCloseable {
     private boolean isTopicOfDailyBars(String symbol, BarRecord bar) {
         return Instrument.isDerived(symbol)
                 && bar.end() == hours.at(bar.time()).end()
-                && !Files.exists(history.day(
-                        BarSql.INTRADAY, LocalDate.ofEpochDay(bar.time() / DAY).toString()));
+                && LongStream.of(hours.at(bar.time()).start(), bar.time())
+                        .noneMatch(time -> Files.exists(history.day(
+                                BarSql.INTRADAY,
+                                LocalDate.ofEpochDay(time / DAY).toString())));
     }
 
     /** Reads an intraday bar from columns 3, 4 and 6 to 14. */
