@@ -3,6 +3,8 @@ package dev.bourse.files;
 import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.layout.ReadHints;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.DayPhase;
+import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -181,18 +183,11 @@ final class BarSpacing {
         long local = bar.local;
         SymbolSteps own = Objects.requireNonNull(symbols.get(key(bar.symbol, daily)));
         long found = Math.max(lengthsOfFiles.computeIfAbsent(file, this::lengthOfFile), own.ownLength());
-        if (hints.sparseMillis() > 0 && !hasRegularSteps) {
-            // A file of corrections has a bar here and there.
-            long stored = hints.sparseMillis() * FileTick.MILLI;
-            boolean dated = daily
-                    || own.onlyMidnights
-                    || nanosOf(hints.calendar()
-                                    .day(Instant.ofEpochMilli(bar.millis()))
-                                    .start())
-                            == bar.nanos;
-            found = dated && (daily || found == 0 || found >= DAY)
-                    ? DAY
-                    : found == 0 && stored < DAY ? stored : Math.min(found, stored);
+        if (hints.sparseMillis() > 0
+                && !hasRegularSteps
+                && !daily
+                && hints.barLength().isEmpty()) {
+            found = ofCorrection(bar, own, found);
         }
         long length = hints.barLength()
                 .map(given -> given.nominalMillis() * FileTick.MILLI)
@@ -213,6 +208,23 @@ final class BarSpacing {
         long start =
                 FileTick.MILLI * (byEnd ? Math.max(0, Math.ceilDiv(bar.nanos, FileTick.MILLI) - millis) : bar.millis());
         return new BarTime(start, start, start + millis * FileTick.MILLI, false, byEnd);
+    }
+
+    /** The length of a bar in a file of corrections, whose steps are only an upper bound. */
+    private long ofCorrection(FileTick bar, SymbolSteps own, long step) {
+        long stored = hints.sparseMillis() * FileTick.MILLI;
+        Instant time = Instant.ofEpochMilli(bar.millis());
+        if ((step > 0 && step < DAY)
+                || !(own.onlyMidnights || hints.calendar().day(time).start().equals(time))) {
+            return step == 0 && stored < DAY ? stored : Math.min(step, stored);
+        }
+        if (stored < DAY
+                && (bar.flags & TickFlags.DAILY_BAR) == 0
+                && hints.calendar().at(time).phase() == DayPhase.CONTINUOUS) {
+            throw new IllegalArgumentException(
+                    "the bar at " + time + " can be a daily or an intraday one. State its length with --bar-length");
+        }
+        return DAY;
     }
 
     private BarTime ofDates(DateStamp stamp, boolean statedEnd) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,37 @@ class CorrectionsIT {
         awaitSession("trades", "4");
         post(trade("04T15:00:00", 98, 1).replace("trade", "cancel"));
         awaitSession("previousClose", "99");
+    }
+
+    @Test
+    void aCancelKeepsALateTradeOfAnEarlierDateInTheWeek() {
+        post(
+                trade("04T10:00:00", 100, 1),
+                trade("05T10:00:00", 100, 1),
+                trade("05T10:00:01", 99, 1),
+                trade("04T11:00:00", 107, 1));
+        awaitSession("previousClose", "107");
+        post(trade("05T10:00:01", 99, 1).replace("trade", "cancel"));
+        awaitSession("last", "100");
+
+        assertThat(service.api()
+                        .rows("analysis/candles?period=1w&symbol=" + symbol, "candles")
+                        .getFirst()
+                        .getString("high"))
+                .startsWith("107");
+    }
+
+    @Test
+    @Tag("long")
+    void lostInstrumentsAndCheckpointsAreRebuiltFromTheHistory() throws IOException {
+        post(day("04", 10), minute("05T09:30", 101), day("04", 100));
+        awaitSession("previousClose", "100");
+
+        service.killAll();
+        Files.move(folder.resolve("data/analysis"), folder.resolve("lost"));
+        service.startOneProcess();
+
+        awaitSession("previousClose", "100");
     }
 
     @Test

@@ -56,7 +56,7 @@ final class WarmStart {
     /** Partitions whose states all include the known imports. */
     private final Set<PartitionPipeline> current = new HashSet<>();
 
-    private long revision;
+    private long revision = WarmUpRequest.WITH_FED_SYMBOLS;
     private int instrumentsPerRequest = MAX_INSTRUMENTS / 4;
     /** Requests continue after this symbol, so that frequent corrections cannot starve others. */
     private String cursor = "";
@@ -104,6 +104,12 @@ final class WarmStart {
             busy = true;
             current.retainAll(active);
             Round round = new Round();
+            // Only a service that has lost its instruments needs those of the feeds.
+            if (revision < 0
+                    && node.instruments().universe().instruments().stream()
+                            .anyMatch(known -> !Instrument.isDerived(known.symbol()))) {
+                revision = 0;
+            }
             request(WarmUpRequest.IMPORTS, revision)
                     .compose(this::imported)
                     .compose(added -> Future.join(active.stream()
@@ -157,6 +163,7 @@ final class WarmStart {
     }
 
     private Future<?> imported(JsonObject symbols) {
+        revision = Math.max(revision, 0);
         return addSymbols
                 .apply(symbols.fieldNames())
                 .onSuccess(added -> symbols.fieldNames().forEach(symbol -> {

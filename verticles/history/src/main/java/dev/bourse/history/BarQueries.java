@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -45,6 +46,7 @@ final class BarQueries {
 
     private final Vertx vertx;
 
+    private final HistoryFolder history;
     private final ParquetFiles files;
     private final BarStore store;
     private final BarReader reader;
@@ -67,6 +69,7 @@ final class BarQueries {
             Future<LogRecorder> recorder) {
         this.vertx = node.vertx();
 
+        this.history = history;
         this.files = files;
         this.simulation = simulation;
         this.recorder = recorder;
@@ -81,11 +84,7 @@ final class BarQueries {
                 serve(BarRequest.ADDRESS, this::chart),
                 serve(WarmUpRequest.ADDRESS, this::warmUps),
                 serve(WarmUpRequest.STORED, this::countStored),
-                serve(
-                        WarmUpRequest.IMPORTS,
-                        (Long known) -> vertx.executeBlocking(
-                                () -> new JsonObject(new TreeMap<String, Object>(history.importRevisions(known))),
-                                false)));
+                serve(WarmUpRequest.IMPORTS, this::imports));
     }
 
     Future<?> registered() {
@@ -147,6 +146,19 @@ final class BarQueries {
                         },
                         false)));
         return Future.fromCompletionStage(result.toCompletionStage(), vertx.getOrCreateContext());
+    }
+
+    private Future<JsonObject> imports(Long known) {
+        Future<List<String>> fed = known == WarmUpRequest.WITH_FED_SYMBOLS
+                ? run(NO_BATCHES, 0, reader::recentSymbols)
+                : Future.succeededFuture(List.of());
+        return fed.compose(symbols -> vertx.executeBlocking(
+                () -> {
+                    Map<String, Object> revisions = new TreeMap<>(history.importRevisions(known));
+                    symbols.forEach(symbol -> revisions.putIfAbsent(symbol, 0L));
+                    return new JsonObject(revisions);
+                },
+                false));
     }
 
     private Future<JsonObject> chart(JsonObject message) {

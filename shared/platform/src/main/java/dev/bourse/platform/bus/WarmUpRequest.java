@@ -27,6 +27,9 @@ public record WarmUpRequest(List<Item> items, Map<String, Integer> lookbacks, bo
      */
     public static final String IMPORTS = "history.imports";
 
+    /** A revision for {@link #IMPORTS} that also asks for the symbols with recent bars from a feed, as revision 0. */
+    public static final long WITH_FED_SYMBOLS = -1;
+
     /** Takes {@link Versions}, and responds with the number of those that were already stored. */
     public static final String STORED = "history.stored";
 

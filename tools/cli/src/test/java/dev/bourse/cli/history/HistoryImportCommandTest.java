@@ -178,6 +178,9 @@ final class HistoryImportCommandTest {
         load(minutes(1, 1, 100));
         load(minutes(7, 3, 100));
         load(BARS + "2025-02-03,A,1,1,1,1,5\n2025-02-10,A,1,1,1,1,5\n");
+        assertThat(load(BARS + "2025-03-04T00:00:00Z,A,1,1,1,1,5\n"))
+                .as("a day or its first minute")
+                .isOne();
         assertThat(load(minutes(5, 6, 1_000))).isOne();
 
         assertThat(said).contains("seems to last 300 s", "--bar-length");

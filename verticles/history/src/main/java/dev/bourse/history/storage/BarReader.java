@@ -106,6 +106,25 @@ public final class BarReader {
         return warmUps;
     }
 
+    /** The symbols that have a vendor's bars in the latest partitions. */
+    public List<String> recentSymbols() throws SQLException {
+        List<String> files = Stream.of(BarSql.INTRADAY, BarSql.DATED)
+                .flatMap(table ->
+                        history
+                                .paths(
+                                        table,
+                                        history.days(table).reversed().stream()
+                                                .limit(3)
+                                                .toList()::contains)
+                                .stream())
+                .toList();
+        return files.isEmpty()
+                ? List.of()
+                : store.texts("SELECT DISTINCT symbol FROM (" + BarSql.versions(files) + ") WHERE kind >= "
+                        + Kind.INTRADAY.ordinal() + " AND NOT " + BarSql.DERIVED + " AND NOT "
+                        + BarSql.has(BarRecord.IMPORTED));
+    }
+
     /** The bars of a chart, oldest first. There are none below a minute. */
     public List<Bar> read(BarRequest chart) throws IOException, SQLException {
         if (!chart.period().isMultipleOf(BarSize.MINUTE)) {

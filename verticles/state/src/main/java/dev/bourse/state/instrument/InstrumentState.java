@@ -413,9 +413,7 @@ public final class InstrumentState {
             }
         }
         units.lastSplit(split);
-        if (!keepsTicks) {
-            trades.ticks().lacksTradesUntil(newestTrade);
-        }
+        trades.ticks().lacksTradesUntil(keepsTicks ? Math.min(newestTrade, sessionStart() - 1) : newestTrade);
         replay(batch, from + 1, batch.endOfInstrument(from));
         keepsTicks = false;
         bars.resume(closed);
