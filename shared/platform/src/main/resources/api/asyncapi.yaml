@@ -659,6 +659,7 @@ components:
             session: {type: string, enum: [pre-market, regular, after-hours, closed]}
             lastTick: {type: integer, format: int64, description: Event time of the latest tick in milliseconds}
             dayStart: {type: integer, format: int64, description: Start of that tick's date in milliseconds}
+            barMinutes: {type: integer, description: "The feed's period in minutes: 0 for ticks, and 1440 for daily bars"}
             companiesHash: {type: integer, description: Changes when /v1/analysis/companies changes}
             index:
               type: object
