@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.DataGroup;
 import dev.bourse.data.tick.LiveTick;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
@@ -98,10 +99,12 @@ class AlpacaFeedIT {
             await().until(
                             () -> logged(data.node()).stream()
                                     .filter(tick -> TickFlags.isTrade(tick.flags()))
-                                    .mapToLong(LiveTick::size)
+                                    .mapToLong(tick -> tick.record() == null
+                                            ? tick.size()
+                                            : tick.record().volume())
                                     .sum(),
                             equalTo(minutes));
-            assertThat(logged(data.node())).anyMatch(tick -> TickFlags.closesBar(tick.flags()));
+            assertThat(logged(data.node())).anyMatch(LiveTick::isBar);
         }
     }
 
@@ -156,7 +159,14 @@ class AlpacaFeedIT {
                 IntStream.range(0, batch.size())
                         .filter(at -> batch.instrument(at) == acme)
                         .forEach(at -> ticks.add(
-                                new LiveTick(acme, batch.time(at), batch.price(at), batch.size(at), batch.flags(at))));
+                                batch.payload(at) instanceof BarRecord bar
+                                        ? new LiveTick(acme, bar)
+                                        : new LiveTick(
+                                                acme,
+                                                batch.time(at),
+                                                batch.price(at),
+                                                batch.size(at),
+                                                batch.flags(at))));
             }
             entries = node.logs()
                     .ticks()
