@@ -219,7 +219,8 @@ class DamagedWeekIT {
                 .isZero();
         for (Damage damage : damages) {
             await().pollInterval(Polling.SLOW).untilAsserted(() -> assertSameState(damage));
-            assertSameBars(damage);
+            // A chart has only the latest bars while the history is busy with warm-ups.
+            await().pollInterval(Polling.SLOW).untilAsserted(() -> assertSameBars(damage));
         }
     }
 
