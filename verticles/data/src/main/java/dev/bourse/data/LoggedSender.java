@@ -198,7 +198,9 @@ final class LoggedSender implements TickSender {
                 newest = append.batch();
                 publish(window.appended(append.batch().size()));
                 owner.logged(append.positions());
-                delay(AppendDelay.delayMillis(took));
+                // Only a stream of ticks gains from larger batches. Bars and warm-ups arrive in bursts.
+                boolean isStream = append.batch().size() > 0 && append.batch().payload(0) == null;
+                delay(isStream ? AppendDelay.delayMillis(took) : 0);
             }
             case RETRY_FULL -> {
                 metrics.full();
