@@ -25,9 +25,10 @@ class StateCacheTest {
         trade(0, 1, 10_050, 15);
 
         assertThat(changedAfter(CacheSource.BEGINNING))
-                .startsWith("[] [ACME, {\"symbol\":\"ACME\",\"sequence\":1,\"time\":1700000000000000,"
-                        + "\"last\":\"100.50\",\"size\":\"1.5\",\"session_open\":\"100.50\",")
-                .contains(", symbol, ACME, sequence, 1, time, 1700000000000000, last, 100.50, size, 1.5,")
+                .startsWith(
+                        "[] [Value[symbol=ACME, document={\"symbol\":\"ACME\",\"sequence\":1,\"time\":1700000000000000,"
+                                + "\"last\":\"100.50\",\"size\":\"1.5\",\"session_open\":\"100.50\",")
+                .contains("fields=[symbol, ACME, sequence, 1, time, 1700000000000000, last, 100.50, size, 1.5,")
                 .contains("session_vwap, 100.500000,")
                 .doesNotContain("maximum_20");
     }

@@ -1,8 +1,9 @@
 package dev.bourse.market.message;
 
+import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
-import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /**
@@ -19,17 +20,22 @@ public final class StateJson {
             long[] record,
             BiConsumer<String, String> fields) {
         fields.accept("symbol", instrument.symbol());
-        StringBuilder document = new StringBuilder(1_024)
+        StringBuilder document = new StringBuilder(32 * columns.size())
                 .append("{\"symbol\":\"")
                 .append(instrument.symbol())
                 .append('"');
         for (StateColumns.Column column : columns) {
-            BigDecimal number = column.value(instrument, record);
-            if (number == null) {
+            long units = record[column.index()];
+            if (units == StateField.ABSENT) {
                 continue;
             }
-            String value =
-                    (column.unit() == StateColumns.Unit.TIME ? number.movePointRight(3) : number).toPlainString();
+            String value = switch (column.unit()) {
+                case TIME -> Long.toString(units * 1_000);
+                case VOLUME ->
+                    Objects.requireNonNull(column.value(instrument, record)).toPlainString();
+                default ->
+                    Decimals.format(units, column.unit().decimals(instrument, record[StateField.DECIMALS.ordinal()]));
+            };
             fields.accept(column.name(), value);
             boolean decimal = column.unit().isDecimal();
             document.append(",\"").append(column.name()).append(decimal ? "\":\"" : "\":");

@@ -5,6 +5,7 @@ import io.vertx.redis.client.Request;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +17,15 @@ import java.util.Objects;
  */
 public final class CacheUpdate {
     private static final String SCRIPT = script();
+    private static final byte ARRAY_32 = (byte) 0xdd;
+    private static final byte STRING_32 = (byte) 0xdb;
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
     private final List<String> messages = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
-    private final List<String> values = new ArrayList<>();
-    private int size;
+    private final List<Value> values = new ArrayList<>();
+
+    private record Value(String symbol, String document, List<String> fields) {}
 
     /** An update without values. */
     public CacheUpdate() {}
@@ -33,11 +38,7 @@ public final class CacheUpdate {
      *     empty text deletes the list
      */
     public void put(String symbol, List<String> fields, String document) {
-        values.add(symbol);
-        values.add(document);
-        values.add(String.valueOf(fields.size()));
-        values.addAll(fields);
-        size++;
+        values.add(new Value(symbol, document, fields));
     }
 
     /** Keeps the hash of an instrument that has no new value. Without this, an update of all values deletes it. */
@@ -51,7 +52,7 @@ public final class CacheUpdate {
     }
 
     int size() {
-        return size;
+        return values.size();
     }
 
     /**
@@ -76,8 +77,23 @@ public final class CacheUpdate {
         messages.forEach(request::arg);
         request.arg(kept.size());
         kept.forEach(request::arg);
-        values.forEach(request::arg);
+        values.forEach(value -> request.arg(value.symbol).arg(value.document).arg(pack(value.fields)));
         return request;
+    }
+
+    /** A MessagePack array of strings. As separate arguments, the fields took half of a write's CPU time in Redis. */
+    private static byte[] pack(List<String> fields) {
+        byte[][] strings = new byte[fields.size()][];
+        int length = HEADER_BYTES;
+        for (int index = 0; index < strings.length; index++) {
+            strings[index] = fields.get(index).getBytes(StandardCharsets.UTF_8);
+            length += HEADER_BYTES + strings[index].length;
+        }
+        ByteBuffer packed = ByteBuffer.allocate(length).put(ARRAY_32).putInt(strings.length);
+        for (byte[] string : strings) {
+            packed.put(STRING_32).putInt(string.length).put(string);
+        }
+        return packed.array();
     }
 
     /** The messages, and the symbol, the document and the fields of each value. */

@@ -2,7 +2,7 @@
 -- KEYS: position, symbols
 -- ARGV: expected position, new position, kind, number of recent values, "all" or "changes",
 --       number of messages, messages, number of kept symbols, kept symbols,
---       and for each value: symbol, document, number of fields, names and values of the fields
+--       and for each value: symbol, document, names and values of the fields as a MessagePack array
 local position = redis.call('GET', KEYS[1]) or ''
 if position ~= ARGV[1] then
   return position
@@ -16,10 +16,10 @@ for i = at + 1, at + tonumber(ARGV[at]) do
 end
 at = at + tonumber(ARGV[at]) + 1
 while at <= #ARGV do
-  local symbol, document, fields = ARGV[at], ARGV[at + 1], tonumber(ARGV[at + 2])
+  local symbol, document, fields = ARGV[at], ARGV[at + 1], cmsgpack.unpack(ARGV[at + 2])
   local hash, list = kind .. ':' .. symbol, kind .. 's:' .. symbol
   redis.call('DEL', hash)
-  redis.call('HSET', hash, unpack(ARGV, at + 3, at + 2 + fields))
+  redis.call('HSET', hash, unpack(fields))
   redis.call('SADD', KEYS[2], symbol)
   if document == '' then
     redis.call('DEL', list)
@@ -28,7 +28,7 @@ while at <= #ARGV do
     redis.call('LTRIM', list, 0, recent - 1)
   end
   present[symbol] = true
-  at = at + 3 + fields
+  at = at + 3
 end
 if ARGV[5] == 'all' then
   for _, symbol in ipairs(redis.call('SMEMBERS', KEYS[2])) do
