@@ -206,6 +206,9 @@ final class WarmStart {
 
     private Future<?> fetch(Round round) {
         pending = round.due.size();
+        if (pending == 0) {
+            pipelines.forEach(pipeline -> queue(pipeline).endRequests());
+        }
         if (pending == 0 || round.unappliedBytes > MAX_UNAPPLIED_BYTES) {
             return Future.succeededFuture();
         }
@@ -217,23 +220,18 @@ final class WarmStart {
                 .toList();
         long[] positions = new long[node.partitions().count()];
         List<WarmUpRequest.Item> items = new ArrayList<>();
+        next.forEach(due -> queue(due.pipeline).beginRequest(due.instrument.id()));
         for (Due due : next) {
             WarmUpQueue queue = queue(due.pipeline);
-            long position = queue.beginRequest();
             boolean live = queue.hasTicks(due.instrument.id());
             if (live) {
-                positions[due.pipeline.partition()] = position;
+                positions[due.pipeline.partition()] = queue.position();
             }
             items.add(new WarmUpRequest.Item(due.instrument.symbols(), Scale.of(due.instrument), queue.before(), live));
         }
         return new WarmUpRequest(items, round.lookbacks, true, positions)
                 .send(node.vertx())
-                .andThen(response -> {
-                    if (response.succeeded()) {
-                        accept(next, response.result());
-                    }
-                    next.forEach(due -> queue(due.pipeline).endRequest());
-                });
+                .onSuccess(response -> accept(next, response));
     }
 
     private void accept(List<Due> requested, WarmUpRequest.Response response) {
@@ -263,6 +261,7 @@ final class WarmStart {
             LOG.warn("warm-ups and corrections are delayed until the history group responds: {}", failure.getMessage());
         }
         pending = absent ? 0 : pending;
+        pipelines.forEach(pipeline -> queue(pipeline).endRequests());
         releaseAll();
     }
 

@@ -25,6 +25,8 @@ public final class WarmUpQueue {
     private static final int BATCH_BYTES = 200_000;
     /** If the history takes longer than this many ticks, its response is dropped. */
     private static final int MAX_RETAINED_TICKS = 500_000;
+    /** Each warm-up searches the retained ticks, so a request starts afresh beyond this many. */
+    private static final int MAX_SHARED_TICKS = 32_768;
 
     private final Sequences sequences;
     private final BitSet released = new BitSet();
@@ -35,6 +37,11 @@ public final class WarmUpQueue {
     private final Map<Integer, Unapplied> unapplied = new HashMap<>();
     private @Nullable List<TickBatch> retained;
     private int retainedTicks;
+    private long retainedAfter;
+    /** The instruments that got a warm-up since then. If one needs another, a retained tick may be the reason. */
+    private final BitSet served = new BitSet();
+
+    private long lastCorrection;
     private Mode mode = Mode.OFF;
     private Runnable handler = () -> {};
     private Wait waiting = Wait.NONE;
@@ -134,7 +141,8 @@ public final class WarmUpQueue {
         if (!hasCorrections()) {
             handler.run();
         }
-        corrections.put(instrument, lastBatch + 1);
+        lastCorrection = lastBatch + 1;
+        corrections.put(instrument, lastCorrection);
     }
 
     /** Lets an instrument's first tick pass. */
@@ -152,11 +160,25 @@ public final class WarmUpQueue {
         waiting = Wait.NONE;
     }
 
-    /** Retains the following batches for a request, and returns the batch that the history must have stored. */
-    public long beginRequest() {
-        retained = new ArrayList<>();
-        retainedTicks = 0;
-        return lastWithTicks;
+    /**
+     * Retains the following batches for a request. The requests of one backlog share a position, because the history
+     * has to convert its latest files for each new one.
+     */
+    public void beginRequest(int instrument) {
+        if (retained == null
+                || served.get(instrument)
+                || lastCorrection > retainedAfter
+                || retainedTicks > MAX_SHARED_TICKS) {
+            retained = new ArrayList<>();
+            retainedTicks = 0;
+            retainedAfter = lastWithTicks;
+            served.clear();
+        }
+    }
+
+    /** The batch that the history must have stored for the current request. */
+    public long position() {
+        return retainedAfter;
     }
 
     /** Queues a warm-up that includes the batches up to {@code position}. */
@@ -164,12 +186,13 @@ public final class WarmUpQueue {
         if (retained != null) {
             queued.add(new Entry(instrument, warmUp, position));
             release(instrument);
+            served.set(instrument);
             corrections.computeIfPresent(instrument, (id, batch) -> batch <= position ? null : batch);
         }
     }
 
-    /** Ends a request, whether it has succeeded or not. */
-    public void endRequest() {
+    /** Stops retaining batches. No request may be in progress. */
+    public void endRequests() {
         retained = hasQueued() ? retained : null;
     }
 
@@ -211,7 +234,6 @@ public final class WarmUpQueue {
             unapplied.put(entry.instrument, new Unapplied(header.sequence(), entry.warmUp.bytes()));
             bytes += entry.warmUp.bytes();
         }
-        endRequest();
         return sent(batch.build(header));
     }
 

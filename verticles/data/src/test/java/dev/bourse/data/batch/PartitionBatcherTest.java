@@ -89,7 +89,8 @@ final class PartitionBatcherTest {
         assertThat(batcher.offer(OverflowPolicy.SHED, 1, 1, 1_000, 100, 10, 0, 0))
                 .isFalse();
 
-        batcher.warmUps().add(1, WarmUp.of(0, List.of()), batcher.warmUps().beginRequest());
+        batcher.warmUps().beginRequest(1);
+        batcher.warmUps().add(1, WarmUp.of(0, List.of()), batcher.warmUps().position());
         batcher.flush(0);
         offer(OverflowPolicy.SHED, 1, 100);
         batcher.flush(0);
@@ -99,7 +100,7 @@ final class PartitionBatcherTest {
 
     @Test
     void aWarmUpCarriesExactlyTheTicksThatTheHistoryLacked() {
-        batcher.warmUps().beginRequest();
+        batcher.warmUps().beginRequest(1);
         for (int price = 100; price < 102; price++) {
             offer(OverflowPolicy.BLOCK, 1, price);
             offer(OverflowPolicy.BLOCK, 2, price);
