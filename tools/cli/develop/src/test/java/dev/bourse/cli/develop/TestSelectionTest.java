@@ -100,7 +100,8 @@ class TestSelectionTest {
                         "tools/cli 1: !long c.FatJarIT",
                         "tools/cli 2: !long c.RunIT",
                         "tools/checks: !long d.ArchitectureTest",
-                        "verticles/sandbox/server: !long dev.bourse.sandbox.ClockIT dev.bourse.sandbox.binance.OrdersIT",
+                        "verticles/sandbox/server: !long dev.bourse.sandbox.ClockIT"
+                                + " dev.bourse.sandbox.binance.OrdersIT",
                         "verticles/state: !long b.StateIT",
                         "webroot format and types: check");
         assertThat(plan.longJobs()).isEmpty();
