@@ -1,6 +1,5 @@
 package dev.bourse.state;
 
-import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.instrument.Instrument;
@@ -183,13 +182,7 @@ final class BarWorkers {
                         WarmUp warmUp = warmUps.get(index);
                         covered.add(query.done);
                         vertx.<Void>executeBlocking(() -> {
-                                    query.task
-                                            .series()
-                                            .warmUp(
-                                                    query.task.bars(),
-                                                    Optional.of(warmUp.lookback(size).stream()
-                                                            .map(BarRecord::toBar)
-                                                            .toList()));
+                                    query.task.series().warmUp(query.task.bars(), Optional.of(warmUp.lookback(size)));
                                     return null;
                                 })
                                 .onComplete(query.done);

@@ -16,49 +16,57 @@ public final class BarColumns extends AbstractList<BarRecord> implements RandomA
 
     private static final BarRecord.Kind[] KINDS = BarRecord.Kind.values();
     private static final int MAX_VARINT_BYTES = 10;
+    private static final int USUAL_BYTES = 24;
 
     private final long[][] columns = new long[WIDTH][1];
     private int size;
-    private int expectedSize = 256;
 
-    /** A record's components in their order, with its length in place of its end. */
-    public static long[] row(BarRecord bar) {
-        return new long[] {
-            bar.kind().ordinal(),
-            bar.flags(),
-            bar.start(),
-            bar.end() - bar.start(),
-            bar.priceDecimals(),
-            bar.open(),
-            bar.high(),
-            bar.low(),
-            bar.close(),
-            bar.sizeDecimals(),
-            bar.volume(),
-            bar.buyVolume(),
-            bar.sellVolume(),
-            bar.turnoverDecimals(),
-            bar.turnover(),
-            bar.trades(),
-            bar.minutes(),
-            bar.adjustedUntil()
+    /** A record's component by its index, with the length in place of the end. */
+    public static long value(BarRecord bar, int column) {
+        return switch (column) {
+            case 0 -> bar.kind().ordinal();
+            case 1 -> bar.flags();
+            case 2 -> bar.start();
+            case 3 -> bar.end() - bar.start();
+            case 4 -> bar.priceDecimals();
+            case 5 -> bar.open();
+            case 6 -> bar.high();
+            case 7 -> bar.low();
+            case 8 -> bar.close();
+            case 9 -> bar.sizeDecimals();
+            case 10 -> bar.volume();
+            case 11 -> bar.buyVolume();
+            case 12 -> bar.sellVolume();
+            case 13 -> bar.turnoverDecimals();
+            case 14 -> bar.turnover();
+            case 15 -> bar.trades();
+            case 16 -> bar.minutes();
+            default -> bar.adjustedUntil();
         };
     }
 
-    /** Appends a {@link #row}. */
-    public void addRow(long[] row) {
+    /** Appends the rows {@code [from, to)} of one array of {@link #value}s per column. */
+    public void addRows(long[][] values, int from, int to) {
+        int next = size + to - from;
         for (int index = 0; index < WIDTH; index++) {
             long[] column = columns[index];
-            if (size >= column.length) {
-                if (column.length == 1 && column[0] == row[index]) {
-                    continue;
-                }
-                columns[index] = Arrays.copyOf(column, Math.max(expectedSize, 2 * size));
-                Arrays.fill(columns[index], column.length, size, column[0]);
+            if (size == 0) {
+                column[0] = values[index][from];
             }
-            columns[index][size] = row[index];
+            if (column.length == 1 && column[0] == values[index][from] && isConstant(values[index], from, to)) {
+                continue;
+            }
+            if (next > column.length) {
+                columns[index] = Arrays.copyOf(column, Math.max(next, 2 * size));
+                Arrays.fill(columns[index], column.length, Math.max(size, column.length), column[0]);
+            }
+            System.arraycopy(values[index], from, columns[index], size, to - from);
         }
-        size++;
+        size = next;
+    }
+
+    private static boolean isConstant(long[] values, int from, int to) {
+        return to - from < 2 || Arrays.equals(values, from, to - 1, values, from + 1, to);
     }
 
     @Override
@@ -95,18 +103,19 @@ public final class BarColumns extends AbstractList<BarRecord> implements RandomA
 
     /** The bytes for {@link #decode}. */
     public static byte[] encode(List<BarRecord> records) {
-        BarColumns bars = new BarColumns();
-        bars.expectedSize = records.size();
-        records.forEach(record -> bars.addRow(row(record)));
-        ByteBuffer out = ByteBuffer.allocate(MAX_VARINT_BYTES
-                * (1
-                        + WIDTH
-                        + Arrays.stream(bars.columns)
-                                .mapToInt(column -> column.length)
-                                .sum()));
-        putVarint(out, bars.size);
-        for (long[] column : bars.columns) {
-            int length = Math.min(column.length, bars.size);
+        BarRecord[] bars = records.toArray(BarRecord[]::new);
+        long[] column = new long[bars.length];
+        ByteBuffer out = ByteBuffer.allocate(USUAL_BYTES * bars.length + MAX_VARINT_BYTES);
+        putVarint(out, bars.length);
+        for (int index = 0; index < WIDTH; index++) {
+            for (int row = 0; row < bars.length; row++) {
+                column[row] = value(bars[row], index);
+            }
+            int length = isConstant(column, 0, bars.length) ? Math.min(1, bars.length) : bars.length;
+            if (out.remaining() < MAX_VARINT_BYTES * (length + 1)) {
+                out = ByteBuffer.allocate(2 * out.capacity() + MAX_VARINT_BYTES * (length + 1))
+                        .put(out.flip());
+            }
             putVarint(out, length);
             for (int row = 0; row < length; row++) {
                 putVarint(out, column[row] - (row == 0 ? 0 : column[row - 1]));

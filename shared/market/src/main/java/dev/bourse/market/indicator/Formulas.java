@@ -1,6 +1,7 @@
 package dev.bourse.market.indicator;
 
 import dev.bourse.market.bar.Bar;
+import java.math.BigDecimal;
 
 /** Evaluates the indicator formulas for one bar. See {@link FormulaMemory} for the required call order. */
 final class Formulas {
@@ -18,14 +19,14 @@ final class Formulas {
     private final double volume;
 
     /** @param shares the number of current shares in one share of the memory */
-    Formulas(FormulaMemory memory, Bar.Prices prices, Bar.Totals totals, double shares) {
+    Formulas(FormulaMemory memory, Bar.Prices prices, BigDecimal volume, double shares) {
         this.memory = memory;
         this.high = prices.high().doubleValue() * shares;
         this.low = prices.low().doubleValue() * shares;
         this.close = prices.close().doubleValue() * shares;
         // The sum is exact, so that equal typical prices compare as equal.
         this.typical = prices.high().add(prices.low()).add(prices.close()).doubleValue() * shares / 3;
-        this.volume = totals.volume().doubleValue() / shares;
+        this.volume = volume.doubleValue() / shares;
     }
 
     /** The values of an indicator, in the order of its lines. */

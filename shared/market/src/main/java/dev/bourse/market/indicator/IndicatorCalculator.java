@@ -83,11 +83,15 @@ public final class IndicatorCalculator {
 
     /** Adds the next bar. A bar without prices has no effect. */
     public void add(Bar bar) {
-        if (indicators.isEmpty() || bar.prices().isEmpty()) {
-            return;
+        if (!indicators.isEmpty() && bar.prices().isPresent()) {
+            add(bar.prices().get(), bar.totals().volume());
         }
+    }
+
+    /** Adds the next bar, of which indicators need only the prices and the volume. */
+    public void add(Bar.Prices prices, BigDecimal volume) {
         memory.rewind();
-        Formulas formulas = new Formulas(memory, bar.prices().get(), bar.totals(), shares);
+        Formulas formulas = new Formulas(memory, prices, volume, shares);
         int line = 0;
         for (Indicator indicator : indicators) {
             for (double value : formulas.evaluate(indicator)) {

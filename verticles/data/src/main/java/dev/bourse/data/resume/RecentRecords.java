@@ -14,7 +14,6 @@ import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.partition.Partitions;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
@@ -144,7 +143,11 @@ public final class RecentRecords {
     }
 
     private static long hash(BarRecord record) {
-        return Arrays.stream(BarColumns.row(record)).reduce(0, (sum, value) -> mix(sum + value));
+        long sum = 0;
+        for (int column = 0; column < BarColumns.WIDTH; column++) {
+            sum = mix(sum + BarColumns.value(record, column));
+        }
+        return sum;
     }
 
     private static long mix(long value) {

@@ -33,8 +33,8 @@ public record BarVersion(long time, String symbol, long until, long version, Bar
 
     void addTo(RowBuilder rows) {
         rows.row(time * 1_000).put(symbol).put(until).put(version);
-        for (long value : BarColumns.row(record)) {
-            rows.put(value);
+        for (int column = 0; column < BarColumns.WIDTH; column++) {
+            rows.put(BarColumns.value(record, column));
         }
         rows.end();
     }

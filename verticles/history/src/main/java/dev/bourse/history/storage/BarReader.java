@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,9 @@ import java.util.NavigableSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBChunkedResult;
+import org.duckdb.DuckDBDataChunkReader;
 import org.duckdb.DuckDBPreparedStatement;
 import org.duckdb.DuckDBReadableVector;
 
@@ -42,10 +43,14 @@ public final class BarReader {
     /** Beyond this many rows, about 50 MB, a pass drops its later instruments. */
     private static final int MAX_ROWS = 700_000;
 
-    private static final int[] ALL = IntStream.range(0, BarColumns.WIDTH).toArray();
-    private static final int[] VARYING = Stream.of("start", "length", "open", "high", "low", "close", "volume")
-            .mapToInt(BarSql.VALUES::indexOf)
-            .toArray();
+    private static final BitSet FIXED = columns("kind", "flags", "price_decimals", "size_decimals");
+    private static final BitSet RARE = columns(
+            "buy_volume", "sell_volume", "turnover_decimals", "turnover", "trades", "minutes", "adjusted_until");
+    /** The bits of a row's shape above this one are the index of its range. */
+    private static final int ITEM_SHIFT = 48;
+    /** The most rows in one of DuckDB's chunks. */
+    private static final int CHUNK_ROWS = 2_048;
+
     private static final int ROLLUP_DAYS = 60;
     private static final int ROLLUP_SYMBOLS = 1_000;
 
@@ -53,6 +58,7 @@ public final class BarReader {
     private final BarStore store;
     private final TradingCalendar calendar;
     private final RegularHours hours;
+    private final long[][] values = new long[BarColumns.WIDTH + 1][CHUNK_ROWS];
 
     /** The rows of some symbols in {@code [from, until)}, in epoch milliseconds. */
     private record Range(List<String> symbols, long from, long until) {}
@@ -242,11 +248,11 @@ public final class BarReader {
     /** The current rows of the leading ranges, in any order. */
     private List<BarColumns> load(String table, String condition, List<Range> ranges) throws SQLException {
         List<BarColumns> result = new ArrayList<>();
-        StringJoiner wanted = new StringJoiner(", ");
+        StringJoiner wanted = new StringJoiner("\n");
         NavigableSet<String> symbols = new TreeSet<>();
         for (Range range : ranges) {
-            range.symbols.forEach(symbol -> wanted.add(
-                    "(%s, %s, %s, %s)".formatted(result.size(), HistorySql.quoted(symbol), range.from, range.until)));
+            range.symbols.forEach(
+                    symbol -> wanted.add(result.size() + "\t" + symbol + "\t" + range.from + "\t" + range.until));
             symbols.addAll(range.symbols);
             result.add(new BarColumns());
         }
@@ -257,54 +263,77 @@ public final class BarReader {
         if (files.isEmpty()) {
             return result;
         }
-        String sql = """
-            SELECT %s, item, if((buy_volume | sell_volume | turnover | trades | minutes | adjusted_until) = 0,
-                  ((((flags << 16) + item) * 8 + kind) * 64 + (price_decimals & 63)) * 64 + (size_decimals &
-                    63), -1) AS shape
-                FROM (SELECT * REPLACE (if(%s OR %s, start, epoch_ms(time)) AS start) FROM (%s))
-            JOIN (VALUES %s) wanted(item, symbol, since, cutoff) USING (symbol)
-            WHERE until > since AND epoch_ms(time) < cutoff
-            """.formatted(
-                        String.join(", ", BarSql.VALUES),
-                        BarSql.is(Kind.INTRADAY),
-                        BarSql.is(Kind.SPLIT),
-                        BarSql.live(
-                                files,
-                                condition + " AND symbol BETWEEN " + HistorySql.quoted(symbols.getFirst()) + " AND "
-                                        + HistorySql.quoted(symbols.getLast())),
-                        wanted);
+        String rows = BarSql.live(
+                files,
+                condition + " AND symbol BETWEEN " + HistorySql.quoted(symbols.getFirst()) + " AND "
+                        + HistorySql.quoted(symbols.getLast()));
+        if (table.equals(BarSql.DATED)) {
+            rows = "SELECT * REPLACE (if(%s, start, epoch_ms(time)) AS start) FROM (%s)"
+                    .formatted(BarSql.is(Kind.SPLIT), rows);
+        }
+        // The ranges are one string, because DuckDB takes longer to parse a VALUES list than to read its bars.
+        String sql =
+                """
+            SELECT %s, item | flags * 65536 | kind * 8192 | (price_decimals & 63) * 128 | (size_decimals & 63) * 2
+              | ((buy_volume | sell_volume | turnover_decimals | turnover | trades | minutes | adjusted_until)
+                <> 0)::BIGINT AS shape
+            FROM (%s) JOIN (
+              SELECT field[1]::BIGINT << %s AS item, field[2] AS symbol, field[3]::BIGINT AS since,
+                epoch_ms(least(field[4]::BIGINT, 1e15::BIGINT)) AS cutoff
+              FROM (SELECT string_split(unnest(string_split(%s, chr(10))), chr(9)) AS field)) USING (symbol)
+            WHERE until > since AND time < cutoff
+            """.formatted(String.join(", ", BarSql.VALUES), rows, ITEM_SHIFT, HistorySql.quoted(wanted.toString()));
         try (DuckDBPreparedStatement statement =
                         store.connection().prepareStatement(sql).unwrap(DuckDBPreparedStatement.class);
                 DuckDBChunkedResult chunks = statement.query()) {
-            DuckDBReadableVector[] columns = new DuckDBReadableVector[BarColumns.WIDTH + 2];
-            while (chunks.nextChunk()) {
-                Arrays.setAll(columns, chunks.chunk()::vector);
-                add(columns, result);
-                for (int rows = result.stream().mapToInt(BarColumns::size).sum();
-                        rows > MAX_ROWS && result.size() > 1; ) {
-                    rows -= result.removeLast().size();
+            for (int held = 0; chunks.nextChunk(); ) {
+                held += add(chunks.chunk(), result);
+                while (held > MAX_ROWS && result.size() > 1) {
+                    held -= result.removeLast().size();
                 }
             }
         }
         return result;
     }
 
-    /** The driver takes a lock for each value, so only the varying columns are read while rows have the same shape. */
-    private static void add(DuckDBReadableVector[] columns, List<BarColumns> result) {
-        long[] values = new long[BarColumns.WIDTH];
-        long previous = -1;
-        int item = 0;
-        for (long row = 0, rows = columns[0].rowCount(); row < rows; row++) {
-            long shape = columns[BarColumns.WIDTH + 1].getLong(row);
-            boolean same = shape == previous && shape >= 0;
-            previous = shape;
-            item = same ? item : columns[BarColumns.WIDTH].getInt(row);
-            if (item < result.size()) {
-                for (int column : same ? VARYING : ALL) {
-                    values[column] = columns[column].getLong(row);
+    /**
+     * Returns the number of added rows. The driver takes a lock for each value. Rows with the same shape belong to one
+     * item and have equal {@link #FIXED} columns, and only an odd shape has values in the {@link #RARE} ones.
+     */
+    private int add(DuckDBDataChunkReader chunk, List<BarColumns> result) {
+        int rows = (int) chunk.rowCount();
+        int added = 0;
+        long[] shapes = read(chunk.vector(BarColumns.WIDTH), values[BarColumns.WIDTH], 0, rows);
+        for (int from = 0, to = 1; from < rows; from = to++) {
+            while (to < rows && shapes[to] == shapes[from]) {
+                to++;
+            }
+            int item = (int) (shapes[from] >>> ITEM_SHIFT);
+            for (int column = 0; column < BarColumns.WIDTH && item < result.size(); column++) {
+                if (FIXED.get(column) || (RARE.get(column) && shapes[from] % 2 == 0)) {
+                    Arrays.fill(values[column], from, to, chunk.vector(column).getLong(from));
+                } else {
+                    read(chunk.vector(column), values[column], from, to);
                 }
-                result.get(item).addRow(values);
+            }
+            if (item < result.size()) {
+                result.get(item).addRows(values, from, to);
+                added += to - from;
             }
         }
+        return added;
+    }
+
+    private static long[] read(DuckDBReadableVector vector, long[] target, int from, int to) {
+        for (int row = from; row < to; row++) {
+            target[row] = vector.getLong(row);
+        }
+        return target;
+    }
+
+    private static BitSet columns(String... names) {
+        BitSet columns = new BitSet();
+        Stream.of(names).mapToInt(BarSql.VALUES::indexOf).forEach(columns::set);
+        return columns;
     }
 }

@@ -9,7 +9,6 @@ import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.Segments;
 import dev.bourse.history.table.TickSql;
 import dev.bourse.market.bar.Bar;
-import dev.bourse.market.bar.BarColumns;
 import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarRecord.Kind;
 import dev.bourse.market.bar.RegularHours;
@@ -35,12 +34,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
-import org.duckdb.DuckDBAppender;
-import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,8 +69,7 @@ public final class BarStore implements AutoCloseable {
     private final int threads;
     private final Set<List<String>> retained = new HashSet<>();
     private @Nullable Connection connection;
-    private @Nullable DuckDBAppender appender;
-    private @Nullable DuckDBConnection staging;
+    private @Nullable StagingBuffer staging;
     private long latestVersion;
 
     /** Work on the store. */
@@ -109,23 +104,10 @@ public final class BarStore implements AutoCloseable {
     }
 
     private void add(BarVersion row) throws SQLException {
-        if (appender == null) {
-            // A connection of its own, so that all rows share one transaction, and their source can be a running query.
-            staging = connection().unwrap(DuckDBConnection.class).duplicate();
-            try (Statement statement = staging.createStatement()) {
-                statement.execute("BEGIN");
-            }
-            appender = staging.createAppender("staged");
+        if (staging == null) {
+            staging = new StagingBuffer(connection());
         }
-        appender.beginRow()
-                .appendEpochMicros(row.time() * 1_000)
-                .append(row.symbol())
-                .append(row.until())
-                .append(row.version());
-        for (long value : BarColumns.row(row.record())) {
-            appender.append(value);
-        }
-        appender.endRow();
+        staging.add(row);
     }
 
     /** Moves the recorder's text files before these segments into the store. Returns their number. */
@@ -530,13 +512,8 @@ public final class BarStore implements AutoCloseable {
 
     /** Runs a query, which sees the staged rows. */
     List<String> texts(String query) throws SQLException {
-        if (appender != null) {
-            appender.close();
-            appender = null;
-            try (Connection open = Objects.requireNonNull(staging);
-                    Statement statement = open.createStatement()) {
-                statement.execute("COMMIT");
-            }
+        if (staging != null) {
+            staging.flush();
         }
         try (Statement statement = connection().createStatement()) {
             return QueryValues.texts(statement, query);
@@ -553,9 +530,9 @@ public final class BarStore implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         try (Connection _ = connection;
-                Connection _ = staging) {
+                StagingBuffer _ = staging) {
             connection = null;
-            appender = null;
+            staging = null;
         }
     }
 }

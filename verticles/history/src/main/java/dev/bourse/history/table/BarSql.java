@@ -23,7 +23,7 @@ public final class BarSql {
     /** The table of daily bars, rollups and corporate actions, partitioned by year. A row covers its date in UTC. */
     public static final String DATED = "dated_bars";
 
-    /** The names of a {@link BarColumns#row}. */
+    /** The names of the {@link BarColumns}. */
     public static final List<String> VALUES = List.of(
             "kind",
             "flags",

@@ -6,8 +6,11 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarRecord.Kind;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.platform.bus.BarRequest;
+import dev.bourse.platform.bus.WarmUpRequest;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -112,6 +115,38 @@ class BarStoreTest {
         store.commit();
         reader.rollUp(Long.MAX_VALUE);
         assertThat(chart("FED", "1d")).as("after a stray minute").endsWith(next + " 6 6");
+    }
+
+    @Test
+    void oneRequestReturnsEveryValueOfManySymbols() throws IOException, SQLException {
+        Random random = new Random(1);
+        Map<String, List<BarRecord>> sent = new TreeMap<>();
+        for (int minute = 0; minute < 1_000; minute++) {
+            for (int number = 0; number < 40; number++) {
+                String symbol = "O'B %" + number;
+                BarRecord bar = variedBar(random, START + minute * MINUTE, number);
+                sent.computeIfAbsent(symbol, first -> new ArrayList<>()).add(bar);
+                store.add(symbol, 1, bar);
+            }
+        }
+        store.commit();
+
+        List<WarmUpRequest.Item> items = sent.keySet().stream()
+                .map(symbol -> new WarmUpRequest.Item(List.of(symbol), new Scale(2, 0, 2), BarRequest.NOW, true))
+                .toList();
+        List<WarmUp> warmUps = reader.read(new WarmUpRequest(items, Map.of("1m", 1_000), false, new long[0]));
+
+        assertThat(warmUps).map(warmUp -> warmUp.lookback(BarSize.MINUTE)).containsExactlyElementsOf(sent.values());
+    }
+
+    /** The higher the variety, the more often a bar has other decimals, a turnover or a trade count. */
+    private static BarRecord variedBar(Random random, long start, int variety) {
+        BigDecimal price = BigDecimal.valueOf(random.nextInt(1, 99_999), random.nextInt(100) < variety ? 4 : 2);
+        BigDecimal volume = BigDecimal.valueOf(random.nextInt(999), random.nextInt(100) < variety ? 3 : 0);
+        Bar.Totals totals = new Bar.Totals(
+                volume, BigDecimal.ZERO, BigDecimal.ZERO, price.multiply(volume), random.nextInt(1 + variety / 10));
+        int flags = random.nextInt(100) < variety ? BarRecord.HAS_TURNOVER : 0;
+        return BarRecord.of(Kind.INTRADAY, start, start + MINUTE, Bar.Prices.flat(price), totals, flags);
     }
 
     /** A bar or a deletion within ten minutes of the new year, where both tables start a partition. */

@@ -1,6 +1,7 @@
 package dev.bourse.state.bar;
 
 import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.indicator.IndicatorCalculator;
@@ -102,14 +103,14 @@ public final class DetachedSeries {
     }
 
     /** Starts again from the kept bars, preceded by the response to {@link #olderBars} if that was queried. */
-    public void warmUp(BarSnapshot snapshot, Optional<List<Bar>> history) {
+    public void warmUp(BarSnapshot snapshot, Optional<List<BarRecord>> history) {
         BarSnapshot.Tail kept = snapshot.since(Long.MIN_VALUE);
         calculator = empty.copy();
         retained = new ClosedBars();
         retainedFrom = Long.MIN_VALUE;
         until = kept.keptFrom();
-        Optional<List<Bar>> connected = history.filter(older ->
-                !older.isEmpty() && isSameBar(older.getLast(), kept.bars().getFirst()));
+        Optional<List<BarRecord>> connected = history.filter(older -> !older.isEmpty()
+                && isSameBar(older.getLast().toBar(), kept.bars().getFirst()));
         connected.ifPresent(older -> older.subList(0, older.size() - 1).forEach(bar -> add(bar, snapshot.scale())));
         lacksHistory = history.isPresent() && connected.isEmpty();
         follow(snapshot, kept);
@@ -152,6 +153,16 @@ public final class DetachedSeries {
                         .orElse(Double.NaN))
                 .toArray();
         revision = snapshot.revision();
+    }
+
+    /** Most of a lookback is read only by the indicator, which needs no {@link Bar}. */
+    private void add(BarRecord bar, Scale scale) {
+        if (retainedBars == 0 && bar.hasPrices()) {
+            until = Math.max(until, bar.end() * 1_000);
+            calculator.add(bar.prices(), BigDecimal.valueOf(bar.volume(), bar.sizeDecimals()));
+        } else {
+            add(bar.toBar(), scale);
+        }
     }
 
     private void add(Bar bar, Scale scale) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.bourse.market.arithmetic.Ratio;
-import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.indicator.BarIndicator;
@@ -108,7 +108,7 @@ class DetachedSeriesTest {
     @Test
     void historyThatEndsBeforeTheKeptBarsIsNotUsed() {
         trade(500);
-        List<Bar> lagging = allAlong.newest(BarSize.MINUTE, 500).orElseThrow();
+        List<BarRecord> lagging = stored(BarSize.MINUTE);
         trade(500);
         DetachedSeries series =
                 DetachedSeries.forScans(BarIndicator.parse("sma:400")).get();
@@ -119,13 +119,19 @@ class DetachedSeriesTest {
         assertThat(series.values()[0]).isNaN();
     }
 
+    private List<BarRecord> stored(BarSize size) {
+        return allAlong.newest(size, 9_000).orElseThrow().stream()
+                .map(bar -> BarRecord.of(BarRecord.Kind.INTRADAY, bar, 0))
+                .toList();
+    }
+
     private DetachedSeries warmedUp(DetachedSeries series, BarInput input) {
         BarSnapshot snapshot = late.snapshot(input.size(), now);
         series.warmUp(
                 snapshot,
                 series.olderBars(snapshot)
-                        .map(query -> allAlong.newest(input.size(), 9_000).orElseThrow().reversed().stream()
-                                .filter(bar -> bar.start() / 1_000 < query.before())
+                        .map(query -> stored(input.size()).reversed().stream()
+                                .filter(bar -> bar.start() < query.before())
                                 .limit(query.count())
                                 .toList()
                                 .reversed()));
