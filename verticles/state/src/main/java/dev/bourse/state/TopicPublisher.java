@@ -4,7 +4,6 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.bus.OwnerRequest;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
@@ -106,7 +105,7 @@ final class TopicPublisher {
     private List<DerivedTick> withWatermarks(List<DerivedTick> ticks, DerivedTopics current) {
         List<DerivedTick> all = new ArrayList<>(ticks);
         long end = calculator.used() - calculator.used() % current.intervalMillis();
-        if (DataVersion.ofCluster() >= 4 && end > 0) {
+        if (end > 0) {
             current.symbols()
                     .forEach(symbol -> all.add(new DerivedTick(symbol, end - 1, 0, TickFlags.TOPIC_WATERMARK)));
         }

@@ -13,7 +13,6 @@ import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +54,10 @@ public final class BatchCodec {
         int version = kind == STATES
                 ? DataVersion.require("the batch", in.get())
                 : DataVersion.requireDecodable("the batch", in.get());
+        if (kind == STATES && version < DataVersion.OLDEST_OF_PIPELINE) {
+            throw new IllegalArgumentException("states of version " + version
+                    + " lack columns. Upgrade the process that sent them, see docs/operate/upgrade.md");
+        }
         BatchHeader header =
                 new BatchHeader(in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
         int size = in.getInt();
@@ -64,7 +67,7 @@ public final class BatchCodec {
         try {
             return switch (kind) {
                 case TICKS -> decodeTicks(in, header, size, version);
-                case STATES -> decodeStates(in, header, size, version);
+                case STATES -> decodeStates(in, header, size);
                 case SIGNALS -> decodeSignals(in, header, size, version);
                 default -> throw new IllegalArgumentException("the batch kind must be 1, 2 or 3, but is " + kind);
             };
@@ -162,7 +165,7 @@ public final class BatchCodec {
     private static byte[] encodeStates(StateBatch batch, int version) {
         int size = batch.size();
         List<Integer> lookbacks = batch.layout().lookbacks();
-        long[] records = withFields(batch.records(), size, StateField.COUNT, fields(version));
+        long[] records = batch.records();
         List<byte[]> indicators = batch.layout().indicators().stream()
                 .map(indicator -> indicator.toString().getBytes(StandardCharsets.US_ASCII))
                 .toList();
@@ -184,7 +187,7 @@ public final class BatchCodec {
         return out.put(out.capacity() - bars.length, bars).array();
     }
 
-    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size, int version) {
+    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size) {
         int count = in.get();
         List<Integer> lookbacks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -201,7 +204,7 @@ public final class BatchCodec {
         for (int i = 0; i < size; i++) {
             instruments[i] = in.getInt();
         }
-        int stride = layout.stride() - StateField.COUNT + fields(version);
+        int stride = layout.stride();
         if (in.remaining() < (long) size * stride * Long.BYTES) {
             throw new IllegalArgumentException(
                     in.remaining() + " bytes are not " + size + " state records of " + stride + " longs");
@@ -209,32 +212,7 @@ public final class BatchCodec {
         long[] records = new long[size * stride];
         in.asLongBuffer().get(records);
         in.position(in.position() + records.length * Long.BYTES);
-        return new StateBatch(
-                header,
-                layout,
-                instruments,
-                withFields(records, size, fields(version), StateField.COUNT),
-                BarValues.decode(in, size));
-    }
-
-    /** The number of {@link StateField}s in a version's records. */
-    private static int fields(int version) {
-        return version < 4 ? StateField.SESSION_CLOSE.ordinal() : StateField.COUNT;
-    }
-
-    /** Converts records between two numbers of fields. Added fields have no value. */
-    private static long[] withFields(long[] records, int rows, int from, int to) {
-        if (from == to || rows == 0) {
-            return records;
-        }
-        int rest = records.length / rows - from;
-        long[] converted = new long[rows * (to + rest)];
-        Arrays.fill(converted, StateField.ABSENT);
-        for (int row = 0; row < rows; row++) {
-            System.arraycopy(records, row * (from + rest), converted, row * (to + rest), Math.min(from, to));
-            System.arraycopy(records, row * (from + rest) + from, converted, row * (to + rest) + to, rest);
-        }
-        return converted;
+        return new StateBatch(header, layout, instruments, records, BarValues.decode(in, size));
     }
 
     private static byte[] encodeSignals(SignalBatch batch, int version) {

@@ -16,6 +16,12 @@ public final class DataVersion {
     /** The oldest version whose rules this build applies, and whose snapshots it loads. */
     public static final int OLDEST = 3;
 
+    /**
+     * The oldest version whose rules the signal pipeline applies, and in which it writes. It still loads the
+     * checkpoints and logs of {@link #OLDEST}, and continues them under these rules.
+     */
+    public static final int OLDEST_OF_PIPELINE = 4;
+
     /** The release that switches to {@link #OLDEST}, and is the last to replay the version before it. */
     public static final String OLDEST_RELEASE = "0.3.0";
 

@@ -7,7 +7,6 @@ import dev.bourse.market.bar.BarColumns;
 import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.WarmUp;
 import dev.bourse.market.indicator.BarIndicator;
-import dev.bourse.market.snapshot.DataVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -143,19 +142,12 @@ class BatchCodecTest {
     }
 
     @Test
-    void statesOfVersion3LackTheExtendedHoursAndKeepTheirOtherColumns() {
-        StateBatch states = states(new Random(1));
-        long[] expected = states.records().clone();
-        for (int at = 0; at < expected.length; at += states.layout().stride()) {
-            Arrays.fill(expected, at + 32, at + StateField.COUNT, StateField.ABSENT);
-        }
-        DataVersion.setOfCluster(3);
-        try {
-            StateBatch decoded = (StateBatch) BatchCodec.decode(ByteBuffer.wrap(BatchCodec.encode(states)));
-            assertThat(decoded.records()).isNotEmpty().isEqualTo(expected);
-        } finally {
-            DataVersion.setOfCluster(DataVersion.NEWEST);
-        }
+    void statesOfVersion3AreRejected() {
+        byte[] bytes = BatchCodec.encode(states(new Random(1)));
+        bytes[1] = 3;
+
+        assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(bytes)))
+                .hasMessageStartingWith("states of version 3 lack columns");
     }
 
     private static StateBatch states(Random random) {

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param quorum the members that are needed to work
  * @param backups the copies of all data in the cluster
  * @param hazelcast the configuration of Hazelcast
- * @param maxVersion the highest version of rules and formats that this process agrees to
+ * @param maxVersion the highest version of the signal pipeline's rules and formats that this process agrees to
  */
 public record ClusterOptions(
         boolean join,
@@ -80,7 +80,7 @@ public record ClusterOptions(
                 quorum(settings, joins),
                 new Backups(settings.integer("cluster.backups", 1, 0, 6), settings.text("cluster.failure-domain")),
                 hazelcast(settings),
-                maxVersion(settings));
+                Math.max(maxVersion(settings), DataVersion.OLDEST_OF_PIPELINE));
     }
 
     /** These options for a member that has no {@code log.folder}. */

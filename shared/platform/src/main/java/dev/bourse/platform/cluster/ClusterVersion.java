@@ -57,6 +57,11 @@ final class ClusterVersion implements MembershipListener {
         } catch (VersionException refused) {
             throw new StartFailure(String.valueOf(refused.getMessage()), refused);
         }
+        if (others.stream().anyMatch(version -> version < DataVersion.OLDEST_OF_PIPELINE)) {
+            throw new StartFailure("a member of the cluster has version " + DataVersion.OLDEST
+                    + ", but the signal pipeline of this build needs at least " + DataVersion.OLDEST_OF_PIPELINE
+                    + ". Stop all members of earlier releases first. See docs/operate/upgrade.md");
+        }
     }
 
     @Override

@@ -38,6 +38,15 @@ class ClusterVersionTest {
         assertThat(folder).isEmptyDirectory();
     }
 
+    @Test
+    void aProcessIsRefusedIfAnotherMemberAppliesThePipelineRulesOfVersion3(@TempDir Path folder) {
+        assertThatThrownBy(() -> ClusterVersion.follow(
+                        cluster(member(true, OWN), member(false, OWN), member(false, 3)), Optional.of(folder)))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContaining("Stop all members of earlier releases first");
+        assertThat(folder).isEmptyDirectory();
+    }
+
     private static Cluster cluster(Member... members) {
         return answering(Cluster.class, Map.of("getMembers", Set.of(members), "addMembershipListener", new UUID(0, 0)));
     }

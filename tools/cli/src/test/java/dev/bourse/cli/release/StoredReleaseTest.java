@@ -168,9 +168,19 @@ class StoredReleaseTest {
         long watermark = StateCheckpoint.restore(release.read("states.checkpoint"), partition);
         ClassificationCheckpoint classes = ClassificationCheckpoint.of(release.read("classes.checkpoint"));
 
-        DataVersion.setOfCluster(StoredJournal.of(release.read("journal")).version());
+        int version = StoredJournal.of(release.read("journal")).version();
+        DataVersion.setOfCluster(version);
         try {
-            requireSame("the states", bytes(partition, watermark), release.read("states.checkpoint"));
+            if (version >= DataVersion.OLDEST_OF_PIPELINE) {
+                requireSame("the states", bytes(partition, watermark), release.read("states.checkpoint"));
+            } else {
+                StatePartition converted = emptyPartition();
+                StateCheckpoint.restore(bytes(partition, watermark), converted);
+                assertThat(converted.version()).isEqualTo(DataVersion.OLDEST_OF_PIPELINE);
+                assertThat(converted.latest().records())
+                        .isNotEmpty()
+                        .isEqualTo(partition.latest().records());
+            }
             requireSame("the classes", classes.bytes(), release.read("classes.checkpoint"));
         } finally {
             DataVersion.setOfCluster(DataVersion.NEWEST);

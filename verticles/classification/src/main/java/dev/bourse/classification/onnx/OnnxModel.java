@@ -9,7 +9,6 @@ import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.TensorInfo;
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.ModelRows;
-import dev.bourse.market.snapshot.DataVersion;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -112,9 +111,7 @@ final class OnnxModel implements Model {
                     readHighest(all, found);
                 }
                 readScores(all, found, strengths);
-                if (DataVersion.ofCluster() >= 4) {
-                    checkScores(all, found, rows);
-                }
+                checkScores(all, found, rows);
             }
         } catch (OrtException failed) {
             throw new IllegalStateException("the model failed: " + failed.getMessage(), failed);

@@ -15,7 +15,6 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateLayout;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import io.vertx.core.Future;
@@ -205,9 +204,8 @@ public final class EngineServer implements PartitionOwner {
         }
     }
 
-    /** Before version 4, checkpoints cannot store a suspension, so the partitions keep waiting. */
     private void suspend(EngineVersion version, Served served, String reason) {
-        if (DataVersion.ofCluster() >= 4 && served.status.suspend(reason)) {
+        if (served.status.suspend(reason)) {
             LOG.error(
                     "classification: {} is suspended until './bourse engine resume {}', because {}",
                     version,

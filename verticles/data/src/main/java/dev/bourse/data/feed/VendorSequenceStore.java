@@ -1,7 +1,6 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.vendor.Vendor;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.registry.SharedMaps;
@@ -31,11 +30,9 @@ final class VendorSequenceStore {
         return get(key(vendor), 0);
     }
 
-    /** See {@link Vendor#latestTime}. Read it after the sequence. Members of release 0.3.0 do not update it. */
+    /** See {@link Vendor#latestTime}. Read it after the sequence. */
     Future<Long> findLatestTime(String vendor) {
-        return DataVersion.ofCluster() >= 4
-                ? get(key(vendor) + TIME, Vendor.UNKNOWN_TIME)
-                : Future.succeededFuture(Vendor.UNKNOWN_TIME);
+        return get(key(vendor) + TIME, Vendor.UNKNOWN_TIME);
     }
 
     private Future<Long> get(String key, long absent) {

@@ -5,7 +5,6 @@ import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorTarget;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
-import dev.bourse.market.snapshot.DataVersion;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.util.HashSet;
@@ -80,8 +79,8 @@ final class VendorWatermark {
     private void update() {
         long now = context.node().clock().millis();
         intervals++;
-        // Silent vendors must not hold back other feeds, and members of release 0.3.0 publish no watermark.
-        if (!context.intake().hasOnlyVendors() || DataVersion.ofCluster() < 4) {
+        // Silent vendors must not hold back other feeds.
+        if (!context.intake().hasOnlyVendors()) {
             advance(now - LiveIntake.DELAY_MILLIS);
         }
         if (awaited.stream().anyMatch(each -> each.vendor.losses() != each.losses)) {

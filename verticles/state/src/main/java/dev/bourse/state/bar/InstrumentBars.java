@@ -343,11 +343,6 @@ public final class InstrumentBars {
         }
     }
 
-    /** Makes the next {@link #adjust} restart all indicators at the oldest kept bar, as a split does in version 3. */
-    public void forgetEvicted() {
-        Arrays.stream(all()).forEach(BarSeries::forgetEvicted);
-    }
-
     /**
      * Starts again for a warm-up, whose records follow.
      *

@@ -145,17 +145,10 @@ public final class InstrumentState {
             revision = 1;
         }
         version = next;
-        trades.session().useVersion(next, newestTrade);
     }
 
-    /**
-     * The flags with which a trade counts. Version 3 has no extended hours. A derived topic's value at the very end of
-     * a date comes from daily bars.
-     */
+    /** The flags with which a trade counts. A derived topic's value at the very end of a date comes from daily bars. */
     private int effective(long time, int flags) {
-        if (version < 4) {
-            return (flags & ~(TickFlags.DAILY_BAR | TickFlags.FORM_T)) | TickFlags.REGULAR_HOURS;
-        }
         return derived && time + 1 == calendar.hours().at(time).end() ? flags | TickFlags.REGULAR_HOURS : flags;
     }
 
@@ -164,7 +157,7 @@ public final class InstrumentState {
         int flags = effective(time, TickFlags.withoutDecimals(given));
         Day day = calendar.hours().at(time);
         if (day.isRegular(time, flags)) {
-            if (version >= 4 && size > 0 && TickFlags.countsVolume(flags)) {
+            if (size > 0 && TickFlags.countsVolume(flags)) {
                 latestVolume = Math.max(latestVolume, time);
             }
             return flags;
@@ -473,16 +466,9 @@ public final class InstrumentState {
         return hasTicks() && (version < 5 || sequence > 0);
     }
 
-    /**
-     * Records how far the newest tick was behind the watermark on arrival, as with a delayed feed. The ticks of a
-     * derived topic always come after the watermark, so its bar waits a fixed time for the last one.
-     */
+    /** Records how far the newest tick was behind the watermark on arrival, as with a delayed feed. */
     public void arrivedAt(long watermark) {
-        if (derived) {
-            delay = newestTime + 1 >= bars.nextClose() ? 0 : TOPIC_MILLIS;
-        } else {
-            delay = Math.max(newestTime, watermark) - newestTime;
-        }
+        delay = Math.max(newestTime, watermark) - newestTime;
     }
 
     /** The milliseconds by which this instrument lags behind the watermark. */
@@ -575,7 +561,6 @@ public final class InstrumentState {
         periodMillis = 0;
         if (source == Source.MIDS) {
             trades = new TradeStatistics(rules, calendar);
-            useVersion(version);
             bars.clear();
         }
         boolean held = TickFlags.isBarPart(flags) || TickFlags.isInvented(flags);
@@ -600,7 +585,7 @@ public final class InstrumentState {
         }
         newestTrade = Math.max(newestTrade, time);
         if (time < firstLiveTrade && (flags & TickFlags.SEED) == 0) {
-            firstLiveTrade = version < 4 ? 0 : time;
+            firstLiveTrade = time;
         }
         if (held) {
             return TickOutcome.HELD;
@@ -678,9 +663,6 @@ public final class InstrumentState {
 
     private void adjust(Ratio prices, Ratio sizes, boolean split) {
         trades.adjust(prices, sizes);
-        if (split && version < 4) {
-            bars.forgetEvicted();
-        }
         bars.adjust(prices, sizes, units.scale(), split);
         if (quotes != null) {
             quotes.adjust(prices, sizes);

@@ -58,13 +58,9 @@ final class RecentPrices {
         return time < minute * MINUTE;
     }
 
-    /**
-     * The change in the units of the column. In the first minutes of a session, it counts from the open.
-     *
-     * @param minutes how many minutes it covers, including the latest one, up to 6
-     */
-    long change(int minutes, long last, long open) {
-        long base = StateField.changeBase(prices[Math.floorMod(minute + 1 - minutes, prices.length)], open);
+    /** The change in the units of the column. In the first minutes of a session, it counts from the open. */
+    long change(long last, long open) {
+        long base = StateField.changeBase(prices[Math.floorMod(minute + 1 - MINUTES, prices.length)], open);
         if (last == StateField.ABSENT || base == StateField.ABSENT || base == 0) {
             return StateField.ABSENT;
         }

@@ -35,9 +35,6 @@ final class Session {
     private @Nullable ExtendedHours premarket;
     private @Nullable ExtendedHours postmarket;
 
-    /** Present while the rules of data version 3 apply. */
-    private @Nullable UsualVolume version3;
-
     /** The date's official bar as a session of its own, if it followed intraday data. */
     private @Nullable Session official;
 
@@ -48,20 +45,6 @@ final class Session {
     Session(RegularHours hours, TradeStatistics keptTrades) {
         this.hours = hours;
         this.keptTrades = keptTrades;
-    }
-
-    /** Applies the rules of a data version from now on. The usual daily volume survives the switch to version 4. */
-    void useVersion(int version, long latestTrade) {
-        if (version < 4 && version3 == null) {
-            version3 = new UsualVolume();
-        } else if (version >= 4 && version3 != null) {
-            relative.begin(day);
-            relative.remember(CumulativeVolume.ofTotal(version3.total()));
-            if (boundedVolume() > 0) {
-                relative.add(latestTrade, boundedVolume(), TickFlags.LONG_BAR);
-            }
-            version3 = null;
-        }
     }
 
     /** Adds one trade, late or not. The kept trades must have it already. */
@@ -82,7 +65,7 @@ final class Session {
             return;
         }
         if (time >= day.open() || !hasOpened()) {
-            addToMinutes(time, price, size, flags);
+            addToMinutes(time, price, flags);
         }
         extendedHoursAt(time).add(time, price, size, flags);
         relative.observe(time);
@@ -94,10 +77,8 @@ final class Session {
             recent.advance(time, StateField.ABSENT);
             recent.clear();
         }
-        addToMinutes(time, price, size, flags);
-        if (version3 != null) {
-            version3.advance(time - day.start(), boundedVolume(), TickFlags.closesBar(flags) ? size : 0);
-        } else if (TickFlags.countsVolume(flags)) {
+        addToMinutes(time, price, flags);
+        if (TickFlags.countsVolume(flags)) {
             relative.add(time, size, flags);
         }
         range.add(time, price, flags);
@@ -106,18 +87,18 @@ final class Session {
         }
     }
 
-    private void addToMinutes(long time, long price, long size, int flags) {
-        if (version3 == null && TickFlags.isBarPart(flags)) {
+    private void addToMinutes(long time, long price, int flags) {
+        if (TickFlags.isBarPart(flags)) {
             minutes.addAfterClose(price);
         } else {
-            minutes.add(time, price, size, flags);
+            minutes.add(time, price, flags);
         }
         recent.advance(time, last());
         correctRecent(time, flags, keptTrades);
     }
 
     private void correctRecent(long time, int flags, KnownPrices known) {
-        if (recent.hasPassed(time) && TickFlags.setsLast(flags) && version3 == null) {
+        if (recent.hasPassed(time) && TickFlags.setsLast(flags)) {
             recent.correct(time, known, premarket != null && hasOpened() ? day.open() : day.start());
         } else if (recent.hasPassed(time) && (flags & TickFlags.FORM_T) != 0 && !day.isRegular(time, flags)) {
             recent.correct(time, keptTrades::addExtendedTo, hasOpened() ? day.open() : day.start());
@@ -159,7 +140,7 @@ final class Session {
             }
             return true;
         }
-        minutes.cancel(trade);
+        minutes.cancel();
         correctRecent(time, trade.flags(), known);
         if (!regular) {
             boolean early = time < day.open();
@@ -171,7 +152,7 @@ final class Session {
                             early ? day.open() : day.end());
             return true;
         }
-        if (version3 == null && TickFlags.countsVolume(trade.flags())) {
+        if (TickFlags.countsVolume(trade.flags())) {
             relative.cancel(time, trade.size());
         }
         count(-1, trade.price(), trade.size(), trade.flags());
@@ -240,9 +221,6 @@ final class Session {
         minutes.clear();
         recent.clear();
         day = hours.at(time);
-        if (version3 != null) {
-            version3.begin(boundedVolume());
-        }
         relative.begin(day);
         premarket = null;
         postmarket = null;
@@ -261,12 +239,9 @@ final class Session {
         }
         range.adjust(ofPrices);
         previous.adjust(ofPrices);
-        minutes.adjust(ofPrices, ofSizes);
+        minutes.adjust(ofPrices);
         recent.adjust(ofPrices);
         relative.adjust(ofSizes);
-        if (version3 != null) {
-            version3.adjust(ofSizes);
-        }
         if (premarket != null) {
             premarket.adjust(ofPrices, ofSizes);
         }
@@ -321,13 +296,8 @@ final class Session {
         long open = premarket == null || hasOpened()
                 ? range.open()
                 : premarket.prices().open();
-        record[at + StateField.CHANGE_5M.ordinal()] = recent.change(version3 == null ? 5 : 6, last(), open);
-        if (version3 == null) {
-            relative.write(record, at);
-        } else {
-            record[at + StateField.RELATIVE_VOLUME.ordinal()] = minutes.relativeVolume();
-            record[at + StateField.SESSION_RELATIVE_VOLUME.ordinal()] = version3.relative(boundedVolume());
-        }
+        record[at + StateField.CHANGE_5M.ordinal()] = recent.change(last(), open);
+        relative.write(record, at);
     }
 
     private long boundedVolume() {
@@ -358,8 +328,8 @@ final class Session {
         previous.transfer(snapshot);
         minutes.transfer(snapshot);
         recent.transfer(snapshot);
-        if (version3 != null) {
-            version3.transfer(snapshot);
+        if (!snapshot.since(4)) {
+            loadUsualVolume(snapshot);
             return;
         }
         relative.transfer(snapshot, day);
@@ -372,6 +342,26 @@ final class Session {
         if (snapshot.since(5) && snapshot.flag("whether there is an official bar", official != null)) {
             official = official == null ? new Session(hours, keptTrades) : official;
             official.transfer(snapshot);
+        }
+    }
+
+    /**
+     * Converts the volume profile of data version 3, which has 48 half hours, to a baseline of one daily total. Release
+     * 0.4.0 keeps such a checkpoint until its partition gets another tick.
+     */
+    private void loadUsualVolume(Snapshot snapshot) {
+        long sessions = snapshot.number("sessions", 0);
+        snapshot.integer("half hour", 0);
+        long latestTrade = day.start() + snapshot.number("newest time", 0);
+        snapshot.number("usual volume at the start", 0);
+        long total = 0;
+        for (int halfHour = 0; sessions >= 2 && halfHour < 48; halfHour++) {
+            total = snapshot.number("usual volume", 0);
+        }
+        relative.begin(day);
+        relative.remember(CumulativeVolume.ofTotal(total));
+        if (boundedVolume() > 0) {
+            relative.add(latestTrade, boundedVolume(), TickFlags.LONG_BAR);
         }
     }
 }

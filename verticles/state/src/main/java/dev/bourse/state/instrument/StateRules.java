@@ -86,8 +86,7 @@ public record StateRules(
      */
     public BarRules transferFingerprint(Snapshot snapshot) {
         String name = "the fingerprint of the rules";
-        // Version 3 kept 120 daily bars by default.
-        String expected = snapshot.since(4) ? toString() : toString().replaceFirst("\\b1d=260\\b", "1d=120");
+        String expected = toString();
         String found = snapshot.value(name, expected);
         if (found.equals(expected)) {
             return bars;

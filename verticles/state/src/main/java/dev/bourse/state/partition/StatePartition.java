@@ -105,7 +105,7 @@ public final class StatePartition {
 
     private void raiseVersion(int next) {
         if (next > version) {
-            version = Math.max(next, DataVersion.OLDEST);
+            version = Math.max(next, DataVersion.OLDEST_OF_PIPELINE);
             forEach(state -> state.useVersion(version));
         }
     }
@@ -306,23 +306,16 @@ public final class StatePartition {
         }
         int flags = bar == null ? ticks.flags(i) : flagsOf(bar);
         // A topic's value ends an interval, so it is a close like a bar.
-        boolean topic = closesByOwnTicks(changed);
+        boolean topic = changed.isDerived();
         if (topic) {
             changed.closeBars(ticks.time(i) + 1);
         }
         int at = records.add(changed, topic || TickFlags.closesBar(flags));
-        if (version >= 4 || TickFlags.kind(flags) != TickFlags.CANCEL) {
-            closes.add(changed, flags, records.values, at);
-        }
+        closes.add(changed, flags, records.values, at);
         if (closesByTime && !topic) {
             changed.arrivedAt(watermark);
             nextClose = Math.min(nextClose, changed.closingWatermark());
         }
-    }
-
-    /** A derived topic can be far behind the feeds' watermark, as in a replay or after a failover. */
-    private boolean closesByOwnTicks(InstrumentState state) {
-        return state.isDerived() && version >= 4;
     }
 
     private Applied applySeeds(TickBatch seeds, long number) {
@@ -367,12 +360,11 @@ public final class StatePartition {
         if (nextClose <= watermark || timeStandsStill()) {
             nextClose = Long.MAX_VALUE;
             forEach(state -> {
-                if (closesByOwnTicks(state)) {
-                    return;
+                // A derived topic can be far behind the feeds' watermark, as in a replay or after a failover.
+                if (!state.isDerived()) {
+                    closeBarsOf(state, watermark - state.delay(), records);
+                    nextClose = Math.min(nextClose, state.closingWatermark());
                 }
-                boolean complete = timeStandsStill() && state.isDerived();
-                closeBarsOf(state, complete ? watermark : watermark - state.delay(), records);
-                nextClose = Math.min(nextClose, state.closingWatermark());
             });
         }
     }

@@ -3,7 +3,6 @@ package dev.bourse.state.instrument;
 import static dev.bourse.market.message.TickFlags.TRADE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.market.message.StateField;
 import dev.bourse.state.bar.ScaledTrade;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +19,14 @@ class SessionMinutesTest {
 
     @Test
     void aBreakoutCountsTheWholeMinutesSinceAPriceWasAsHighOrAsLow() {
-        minutes.add(0, 105, 1, TRADE);
-        minutes.add(10 * MINUTE, 100, 1, TRADE);
+        minutes.add(0, 105, TRADE);
+        minutes.add(10 * MINUTE, 100, TRADE);
         assertThat(minutes.breakoutMinutes()).isEqualTo(-9);
 
-        minutes.add(31 * MINUTE, 104, 1, TRADE);
+        minutes.add(31 * MINUTE, 104, TRADE);
         assertThat(minutes.breakoutMinutes()).isEqualTo(30);
 
-        minutes.add(31 * MINUTE + 1, 104, 1, TRADE);
+        minutes.add(31 * MINUTE + 1, 104, TRADE);
         assertThat(minutes.breakoutMinutes()).isZero();
     }
 
@@ -42,7 +41,7 @@ class SessionMinutesTest {
             now += random.nextInt(40_000);
             price += random.nextInt(-2, 2);
             ScaledTrade trade = new ScaledTrade(now - random.nextInt(5_000), price, 1, TRADE);
-            session.add(trade.time(), trade.price(), 1, TRADE);
+            session.add(trade.time(), trade.price(), TRADE);
             long breakout = session.breakoutMinutes();
             if (breakout != 0) {
                 assertThat(trades)
@@ -54,20 +53,12 @@ class SessionMinutesTest {
     }
 
     @Test
-    void theVolumeIsComparedWithThatOfTheEarlierMinutesWithTrades() {
-        minutes.add(0, 100, 100, TRADE);
-        minutes.add(MINUTE, 100, 300, TRADE);
-        minutes.add(20 * MINUTE, 100, 200, TRADE);
-        assertThat(minutes.relativeVolume()).isEqualTo(StateField.ABSENT);
-
-        minutes.add(30 * MINUTE, 100, 600, TRADE);
-        minutes.add(31 * MINUTE + 29_999, 100, 300, TRADE);
-        assertThat(minutes.relativeVolume())
-                .as("900 in a minute and a half, where 200 a minute are usual")
-                .isEqualTo(300_0000);
+    void theFirstTradeOfASessionIsNoBreakout() {
+        minutes.add(0, 100, TRADE);
+        minutes.add(30 * MINUTE, 100, TRADE);
 
         minutes.clear();
-        minutes.add(2_000 * MINUTE, 200, 100, TRADE);
-        assertThat(List.of(minutes.relativeVolume(), minutes.breakoutMinutes())).containsExactly(StateField.ABSENT, 0L);
+        minutes.add(2_000 * MINUTE, 200, TRADE);
+        assertThat(minutes.breakoutMinutes()).isZero();
     }
 }

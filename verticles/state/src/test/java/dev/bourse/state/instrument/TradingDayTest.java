@@ -322,13 +322,15 @@ class TradingDayTest {
         assertThat(values(CHANGE_5M, BREAKOUT_MINUTES)).containsExactly(10 * PERCENT, 6);
     }
 
+    /** The stored state had 1,000 shares at 110 on Monday and Tuesday at 19:00, and on Wednesday at 10:00. */
     @Test
-    void version3HasNoExtendedHoursAndItsUsualVolumeSurvivesTheSwitch() {
-        state.useVersion(3);
-        for (int day = 0; day < 3; day++) {
-            tick(at(day, day < 2 ? "19:00" : "10:00"), 110, 1_000, TRADE);
+    void aStateOfVersion3ContinuesWithItsUsualVolume() throws IOException {
+        try (InputStream stored = new GZIPInputStream(getClass().getResourceAsStream("/formats/3/state.bin.gz"))) {
+            ByteSnapshot snapshot = ByteSnapshot.loading(stored.readAllBytes(), ByteOrder.LITTLE_ENDIAN);
+            assertThat(snapshot.version("the state", 0)).isEqualTo(3);
+            state.transfer(snapshot);
+            snapshot.finish();
         }
-        state.useVersion(4);
         restart();
         tick(at(2, "15:59"), 100, 1_000, TRADE);
         tick(at(2, "19:00"), 120, 1, TRADE);

@@ -11,13 +11,11 @@ import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import dev.bourse.state.instrument.StateRules;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** In a running system, a bar closes when time has passed its end, and other partitions can read that close. */
@@ -87,26 +85,6 @@ class BarClosesTest {
 
         assertThat(apply(900_000, new Tick(B, 59_999, 0, TickFlags.TOPIC_WATERMARK)))
                 .containsExactly("B closes at 59999: 10, 10");
-    }
-
-    @AfterEach
-    void restoreVersion() {
-        DataVersion.setOfCluster(DataVersion.NEWEST);
-    }
-
-    @Test
-    void inVersion3TheBarOfADerivedTopicClosesWhenTheWatermarkStaysAtItsEndAsAfterAFile() {
-        DataVersion.setOfCluster(3);
-        partition = withInstruments();
-        makeTopic(B);
-        apply(60_000);
-        apply(60_000, new Tick(B, 58_999, 10));
-        assertThat(apply(60_000)).isEmpty();
-        assertThat(partition.hasReached(B, START + 60_000, START + 60_000)).isFalse();
-        restart();
-
-        assertThat(apply(60_000)).containsExactly("B closes at 59999: 10, 10");
-        assertThat(partition.hasReached(B, START + 60_000, START + 60_000)).isTrue();
     }
 
     @Test
