@@ -130,11 +130,6 @@ final class FeedIntake implements TickIntake {
         return batchers.isSeeding();
     }
 
-    @Override
-    public boolean owns(int instrument) {
-        return batchers.batcherOf(instrument) != null;
-    }
-
     /** Reads the clock again for the next tick. Called in each turn of the event loop. */
     void refreshClock() {
         sinceClock = CLOCK_EVERY;

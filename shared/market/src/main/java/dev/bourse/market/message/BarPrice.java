@@ -1,8 +1,6 @@
 package dev.bourse.market.message;
 
-import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarRecord;
-import java.math.BigDecimal;
 import java.util.List;
 
 /** The path through a bar, for whatever needs single prices. Data version 4 logs a bar as these four ticks. */
@@ -42,16 +40,6 @@ public enum BarPrice {
     /** Whether a tick with these flags is the open of a bar. */
     public static boolean isOpen(int flags) {
         return TickFlags.isTrade(flags) && TickFlags.isBarPart(flags) && TickFlags.setsLast(flags);
-    }
-
-    /** This price of a bar. */
-    public BigDecimal of(Bar.Prices prices) {
-        return switch (this) {
-            case OPEN -> prices.open();
-            case HIGH -> prices.high();
-            case LOW -> prices.low();
-            case CLOSE -> prices.close();
-        };
     }
 
     /** This price of a bar, in its units. */

@@ -1,7 +1,5 @@
 package dev.bourse.market.snapshot;
 
-import java.util.Optional;
-
 /**
  * Thrown if data has a {@link DataVersion} that this build does not read. The data is not damaged, so whoever catches
  * this must not repair, replace or delete it.
@@ -27,15 +25,5 @@ public final class VersionException extends IllegalArgumentException {
     /** Returns whether the data is too old for this build, as opposed to too new. */
     public boolean isTooOld() {
         return version < DataVersion.OLDEST;
-    }
-
-    /** Returns the exception of this class among a failure and its causes. */
-    public static Optional<VersionException> in(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof VersionException found) {
-                return Optional.of(found);
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -63,11 +63,6 @@ public final class ClassificationPartition {
         return layout;
     }
 
-    /** Whether the partition has the instrument. */
-    public boolean knows(int instrument) {
-        return entry(instrument) != null;
-    }
-
     /** Adds an instrument. Does nothing if the partition already has it. */
     public void add(Instrument instrument) {
         add(instrument, null);

@@ -83,14 +83,6 @@ public final class RegistryInstruments implements InstrumentDirectory {
         }
     }
 
-    /** Adds an instrument without blocking. Fails if it may not be added. */
-    public Future<Instrument> add(String symbol, int priceDecimals, int sizeDecimals) {
-        if (!mayAdd()) {
-            return Future.failedFuture(new NoSuchElementException("unknown symbol " + symbol));
-        }
-        return add(draft(symbol, priceDecimals, sizeDecimals));
-    }
-
     /**
      * Adds as many symbols as the limit allows, with the default decimals. They are added together, because each change
      * takes the cluster's lock, rebuilds the universe and causes an fsync. If a batch is already being added, this only
@@ -107,7 +99,7 @@ public final class RegistryInstruments implements InstrumentDirectory {
     private Future<?> addBatch(Collection<String> symbols) {
         List<InstrumentDraft> drafts = symbols.stream()
                 .limit(adding ? Math.max(0, max - registry.universe().size()) : 0)
-                .map(symbol -> draft(symbol, VendorFields.DECIMALS, VendorFields.DECIMALS))
+                .map(symbol -> new InstrumentDraft(symbol, VendorFields.DECIMALS, VendorFields.DECIMALS, 1, 1, 0))
                 .toList();
         return drafts.isEmpty()
                 ? Future.failedFuture(new NoSuchElementException("no symbols can be added"))
@@ -162,10 +154,6 @@ public final class RegistryInstruments implements InstrumentDirectory {
 
     private Future<Instrument> add(InstrumentDraft draft) {
         return registry.addAll(List.of(draft)).map(List::getFirst).onFailure(cause -> addFailed(draft, cause));
-    }
-
-    private static InstrumentDraft draft(String symbol, int priceDecimals, int sizeDecimals) {
-        return new InstrumentDraft(symbol, priceDecimals, sizeDecimals, 1, 1, 0);
     }
 
     private void addFailed(InstrumentDraft draft, @Nullable Throwable cause) {

@@ -54,7 +54,4 @@ public interface TickIntake {
     default boolean isSeeding() {
         return false;
     }
-
-    /** Whether this process owns the partition of the instrument. */
-    boolean owns(int instrument);
 }

@@ -173,10 +173,5 @@ public final class FeedRun {
 
         @Override
         public void watermark(int partition, long time) {}
-
-        @Override
-        public boolean owns(int instrument) {
-            return true;
-        }
     }
 }

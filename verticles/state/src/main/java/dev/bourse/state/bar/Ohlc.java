@@ -37,11 +37,6 @@ public sealed class Ohlc permits MutableBar {
         return close;
     }
 
-    /** The time of the close in milliseconds, or the lowest long without one. */
-    public final long closeTime() {
-        return closeTime;
-    }
-
     /** Whether open and close come from a trade that may set only high and low. */
     final boolean hasStandIn() {
         return close != NO_PRICE && closeTime == Long.MIN_VALUE;

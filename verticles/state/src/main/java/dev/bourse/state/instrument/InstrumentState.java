@@ -80,6 +80,7 @@ public final class InstrumentState {
     /** The end of the latest bar that was not computed from ticks. */
     private long barsUntil;
 
+    /** The length of the latest bar from a feed or a file, or 0 if the latest price came from ticks. */
     private long periodMillis;
     /** See {@link BarRecord#adjustedUntil}. */
     private long adjustedUntil;
@@ -360,11 +361,6 @@ public final class InstrumentState {
     /** The import revision of the latest warm-up, or {@link WarmUp#STALE} if the state needs one. */
     public long revision() {
         return derived ? Long.MAX_VALUE : stale ? WarmUp.STALE : revision;
-    }
-
-    /** The length of the latest bar from a feed or a file in milliseconds, or 0 if the latest price came from ticks. */
-    public long periodMillis() {
-        return periodMillis;
     }
 
     /**
