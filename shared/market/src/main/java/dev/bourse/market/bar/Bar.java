@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The trades of one instrument in one interval. Numbers are exact and have the decimals of the instrument.
@@ -39,11 +40,7 @@ public record Bar(long start, long end, Optional<Prices> prices, Totals totals, 
         return new Bar(
                 start,
                 end,
-                prices.map(own -> new Prices(
-                        own.open.setScale(price),
-                        own.high.setScale(price),
-                        own.low.setScale(price),
-                        own.close.setScale(price))),
+                prices.map(own -> own.map(each -> each.setScale(price))),
                 new Totals(
                         totals.volume.setScale(size),
                         totals.buyVolume.setScale(size),
@@ -57,6 +54,11 @@ public record Bar(long start, long end, Optional<Prices> prices, Totals totals, 
         /** Four equal prices. */
         public static Prices flat(BigDecimal price) {
             return new Prices(price, price, price, price);
+        }
+
+        /** Converts each of the four prices. */
+        public Prices map(UnaryOperator<BigDecimal> price) {
+            return new Prices(price.apply(open), price.apply(high), price.apply(low), price.apply(close));
         }
 
         /** The prices of this bar and a later one together. */

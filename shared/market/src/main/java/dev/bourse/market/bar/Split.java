@@ -21,9 +21,7 @@ public record Split(long time, long newShares, long oldShares) {
         return new Bar(
                 bar.start(),
                 bar.end(),
-                bar.prices()
-                        .map(old -> new Bar.Prices(
-                                price(old.open()), price(old.high()), price(old.low()), price(old.close()))),
+                bar.prices().map(old -> old.map(this::price)),
                 new Bar.Totals(
                         size(totals.volume()),
                         size(totals.buyVolume()),

@@ -10,6 +10,7 @@ import dev.bourse.cli.strategy.BacktestTrader;
 import dev.bourse.cli.strategy.BarPrices;
 import dev.bourse.files.Recording;
 import dev.bourse.files.layout.FileTick;
+import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
@@ -190,16 +191,10 @@ final class SignalReplay implements StateReplay.Listener {
 
     private void passBar(Instrument of, long opening, long time, ClosedBar bar) {
         if (trader.follows(of.symbol())) {
+            Bar.Prices prices = new Bar.Prices(
+                    price(of, bar.open()), price(of, bar.high()), price(of, bar.low()), price(of, bar.close()));
             trader.bar(
-                    of.symbol(),
-                    opening * MICROS,
-                    (time + 1) * MICROS,
-                    new BarPrices(
-                            price(of, bar.open()),
-                            price(of, bar.high()),
-                            price(of, bar.low()),
-                            price(of, bar.close()),
-                            size(of, bar.volume())));
+                    of.symbol(), opening * MICROS, (time + 1) * MICROS, new BarPrices(prices, size(of, bar.volume())));
         }
     }
 

@@ -1,19 +1,20 @@
 package dev.bourse.cli.strategy;
 
+import dev.bourse.market.bar.Bar;
 import java.math.BigDecimal;
 
 /** The prices and the volume of a bar, or of a part of one. */
-public record BarPrices(BigDecimal open, BigDecimal high, BigDecimal low, BigDecimal close, BigDecimal volume) {
+public record BarPrices(Bar.Prices prices, BigDecimal volume) {
     BarPrices then(BarPrices later) {
-        return new BarPrices(open, high.max(later.high), low.min(later.low), later.close, volume.add(later.volume));
+        return new BarPrices(prices.followedBy(later.prices), volume.add(later.volume));
     }
 
     void write(StrategyEvents events, String symbol, long start, long end) {
         events.begin("bar").text(symbol).whole(start).whole(end);
-        events.number(open)
-                .number(high)
-                .number(low)
-                .number(close)
+        events.number(prices.open())
+                .number(prices.high())
+                .number(prices.low())
+                .number(prices.close())
                 .number(volume)
                 .end();
     }

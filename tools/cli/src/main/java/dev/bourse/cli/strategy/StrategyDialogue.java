@@ -3,6 +3,7 @@ package dev.bourse.cli.strategy;
 import dev.bourse.backtest.Broker;
 import dev.bourse.backtest.OrderStatus;
 import dev.bourse.backtest.TradingAccount;
+import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.message.Signal;
@@ -126,7 +127,7 @@ public final class StrategyDialogue implements BacktestTrader {
             events.number(price).number(quantity).text(aggressor).end();
         }
         if (wantsBars) {
-            bars.add(symbol, time, new BarPrices(price, price, price, price, quantity));
+            bars.add(symbol, time, new BarPrices(Bar.Prices.flat(price), quantity));
         }
     }
 

@@ -35,7 +35,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The bars of a user's files, as the past of US stocks that go on from their last closes. Immutable. */
@@ -184,14 +183,10 @@ public final class UserBars {
         }
 
         private static Bar rounded(Bar bar) {
-            Bar.Prices exact = bar.prices().orElseThrow();
-            UnaryOperator<BigDecimal> round = price -> price.setScale(UsStocks.TICK.scale(), RoundingMode.HALF_EVEN)
-                    .max(UsStocks.TICK);
-            Bar.Prices prices = new Bar.Prices(
-                    round.apply(exact.open()),
-                    round.apply(exact.high()),
-                    round.apply(exact.low()),
-                    round.apply(exact.close()));
+            Bar.Prices prices = bar.prices()
+                    .orElseThrow()
+                    .map(price -> price.setScale(UsStocks.TICK.scale(), RoundingMode.HALF_EVEN)
+                            .max(UsStocks.TICK));
             BigDecimal volume = bar.totals().volume().setScale(UsStocks.LOT.scale(), RoundingMode.HALF_EVEN);
             BigDecimal none = BigDecimal.ZERO.setScale(volume.scale());
             return new Bar(
