@@ -240,3 +240,14 @@ spec:
           annotations:
             summary: no history process is reporting metrics
             description: Nothing is being recorded, and history can only catch up as far as the replay logs reach. Check the bourse-history pod and its volume.
+        # A process counts its loss as it starts, which can be before its first scrape.
+        - alert: BourseHistoryGap
+          expr: |-
+            sum by (namespace) (increase(bourse_history_batches_lost_total[1h]) > 0
+              or (bourse_history_batches_lost_total > 0 unless bourse_history_batches_lost_total offset 1h))
+          for: 0m
+          labels:
+            severity: critical
+          annotations:
+            summary: the history has missed ticks, bars or signals
+            description: Instruments that are recomputed will have the same gap. Resend or import the market data of the outage. See docs/guides/corrections.md.

@@ -9,6 +9,8 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
+import dev.bourse.platform.cluster.registry.LogLineage;
+import dev.bourse.platform.log.PartitionLog;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
@@ -208,9 +210,11 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     }
 
     private Future<Void> open(int partition, long epoch) {
-        return node.logs()
-                .ticks()
-                .open(partition, epoch)
+        // Slots do not survive a restart of all processes, and the history may return later than the state group.
+        Future<Void> held = LogLineage.hasHistory(node.maps())
+                ? node.logs().ticks().hold(partition, PartitionLog.HISTORY, 0)
+                : Future.succeededFuture();
+        return held.compose(kept -> node.logs().ticks().open(partition, epoch))
                 .compose(head -> lostLogDetector
                         .after(partition, head)
                         .compose(after -> replay(partition, new PartitionRecovery(node.partitions(), head, after))))

@@ -10,6 +10,8 @@ import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.registry.LogLineage;
+import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.log.LogEntry;
@@ -56,6 +58,15 @@ final class FullLogIT {
     void close() {
         writer.shutdown();
         test.close();
+    }
+
+    @Test
+    void aNewOwnerKeepsTheLogForAHistoryThatHasNotReturnedYet() {
+        test.node().maps().initialize(MapType.COUNTERS, LogLineage.CREATED, 1L).await();
+        run("block");
+        await().until(() -> log.head(0).await().mark().sequence() > 0);
+
+        assertThat(log.trim(0, Long.MAX_VALUE).await().first()).isOne();
     }
 
     private int run(String whenFull) {

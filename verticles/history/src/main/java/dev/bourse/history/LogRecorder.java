@@ -15,6 +15,7 @@ import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogSlice;
 import dev.bourse.platform.log.LostLog;
+import dev.bourse.platform.log.PartitionLog;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -261,11 +262,11 @@ final class LogRecorder implements HistoryRecorder {
     /** Makes the log retain later entries, in case this process stalls or restarts. */
     private Future<Void> hold(int partition) {
         long sequence = positions[partition].sequence();
-        // A slot that is not renewed expires, even if only empty batches have arrived.
+        // Renewing the slot shows that this reader is alive, even if only empty batches have arrived.
         if (passes % HOLD_PASSES != 0 || sequence == held[partition]) {
             return Future.succeededFuture();
         }
-        return log.hold(partition, "history", durable[partition].sequence())
+        return log.hold(partition, PartitionLog.HISTORY, durable[partition].sequence())
                 .onSuccess(kept -> held[partition] = sequence)
                 .otherwiseEmpty();
     }
@@ -277,15 +278,9 @@ final class LogRecorder implements HistoryRecorder {
             positions[partition] = LogPosition.RESTARTED;
             return;
         }
-        if (position.sequence() == 0 && slice.entries().isEmpty()) {
-            // The log has dropped all batches from before the first start.
-            positions[partition] = position.after(slice.last());
-            return;
-        }
         if (LostLog.isAcceptedGap(position.sequence(), slice.first())) {
             LOG.warn("history: partition {}: the {} continue after an accepted loss", partition, stage.wireName());
-            positions[partition] = position.after(slice.first() - 1);
-        } else if (position.sequence() > 0 && slice.missing(position.sequence()) > 0) {
+        } else if (!position.equals(LogPosition.START) && slice.missing(position.sequence()) > 0) {
             if (!missing.get(partition)) {
                 missing.set(partition);
                 return;
@@ -293,12 +288,14 @@ final class LogRecorder implements HistoryRecorder {
             lost.add(slice.missing(position.sequence()));
             bars.ifPresent(any -> vertx.eventBus().publish(WarmUpRequest.GAPS, partition));
             LOG.error(
-                    "history: partition {}: the signal pipeline dropped {} batches of {} before they were recorded",
+                    "history: partition {}: the signal pipeline dropped {} batches of {} before they were recorded."
+                            + " Resend or import the market data of the outage, see docs/guides/corrections.md",
                     partition,
                     slice.missing(position.sequence()),
                     stage.wireName());
         }
         missing.clear(partition);
+        positions[partition] = position.after(Math.max(position.sequence(), slice.first() - 1));
         for (LogEntry entry : slice.entries()) {
             if (!record(partition, BatchCodec.decode(ByteBuffer.wrap(entry.batch())))) {
                 return;

@@ -12,6 +12,9 @@ import java.util.List;
  * repeated if its answer was lost. Used by one thread at a time.
  */
 public final class PartitionLog {
+    /** The reader whose entries stay for as long as there is room, because nothing can replace them. */
+    public static final String HISTORY = "history";
+
     private final ArrayDeque<LogEntry> entries = new ArrayDeque<>();
     private final ReaderSlots readers = new ReaderSlots();
     private long epoch;

@@ -5,10 +5,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The positions of a log's readers, like the replication slots of PostgreSQL. A stalled reader cannot be told from a
  * dead one, so a slot loses its hold on the log as its reader stays silent. Only the writer's clock measures that time.
+ * The slot of {@link PartitionLog#HISTORY} never expires, but the log does not wait for it any longer than for others.
  * Used by one thread at a time.
  */
 final class ReaderSlots {
@@ -61,17 +63,22 @@ final class ReaderSlots {
         nowMillis = writersMillis;
         slots.replaceAll(
                 (reader, slot) -> slot.after() < last ? new Slot(slot.after(), slot.silentMillis() + step) : slot);
-        slots.values().removeIf(slot -> slot.silentMillis() >= FORGET_MILLIS);
+        expire(slot -> slot.silentMillis() >= FORGET_MILLIS);
     }
 
     /** Removes the slots of readers that lack entries before {@code first}, since these are gone. */
     void dropBefore(long first) {
-        slots.values().removeIf(slot -> slot.after() < first - 1);
+        expire(slot -> slot.after() < first - 1);
+    }
+
+    private void expire(Predicate<Slot> condition) {
+        slots.entrySet()
+                .removeIf(slot -> !slot.getKey().equals(PartitionLog.HISTORY) && condition.test(slot.getValue()));
     }
 
     /** The last entry that all readers have read. */
     long read() {
-        return read(FORGET_MILLIS);
+        return read(Long.MAX_VALUE);
     }
 
     /** The last entry read by all readers that the log still waits for. */

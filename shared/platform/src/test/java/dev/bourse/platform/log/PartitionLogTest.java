@@ -176,6 +176,28 @@ class PartitionLogTest {
                 .isEqualTo(APPENDED);
     }
 
+    @Property
+    void theHistoryLosesOnlyEntriesWhoseRoomIsNeededHoweverLongItIsAway(@ForAll long seed) {
+        Random random = new Random(seed);
+        PartitionLog ticks = new PartitionLog();
+        int room = random.nextInt(100, 400);
+        long stored = 0;
+        ticks.hold("history", stored);
+        for (long last = 1; last <= 600; last++) {
+            ticks.elapse(EPOCH, last * 2_000);
+            assertThat(ticks.append(EPOCH, entries(last, last), bytes(1, 1) * room, REFUSE)
+                            .outcome())
+                    .isEqualTo(APPENDED);
+            ticks.mark(EPOCH, new LogMark(last, new byte[0]));
+            ticks.trim(last);
+            if (random.nextInt(300) == 0) {
+                stored = random.nextLong(stored, last + 1);
+                ticks.hold("history", stored);
+            }
+            assertThat(ticks.head().first()).isEqualTo(Math.max(stored, last - room) + 1);
+        }
+    }
+
     /** Appends to a log with room for two entries, and for eight unread ones. */
     private AppendResult appendAt(long millis, long first, long last) {
         log.elapse(EPOCH, millis);

@@ -10,6 +10,11 @@ public final class LogLineage {
 
     private LogLineage() {}
 
+    /** Whether a history group has ever followed these logs. It sets {@link #CREATED} at its first start. */
+    public static boolean hasHistory(SharedMaps maps) {
+        return maps.get(MapType.COUNTERS, CREATED).isPresent();
+    }
+
     /** The counter with the last sequence that a log has in common with its parent. */
     public static String forkKey(String stage, int partition) {
         return "logs.fork." + stage + "-" + partition;
