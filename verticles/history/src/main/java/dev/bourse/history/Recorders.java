@@ -93,7 +93,7 @@ final class Recorders {
 
     private LogRecorder record(
             Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created, Optional<BarRecorder> bars) {
-        RecordedDays recorded = new RecordedDays(node.vertx(), new HistoryDatabase(history), table);
+        RecordedDays recorded = new RecordedDays(node, new HistoryDatabase(history), table, created);
         LogRecorder recorder = new LogRecorder(node, stage, log, writer(table), lost, created, recorded, bars);
         node.telemetry()
                 .gauge(

@@ -70,10 +70,10 @@ public final class BatchRows {
     @FunctionalInterface
     public interface Filter {
         /** Selects all rows. */
-        Filter ALL = (symbol, time) -> true;
+        Filter ALL = (symbol, time, isQuote) -> true;
 
-        /** Whether the history lacks the row of an instrument with this time in milliseconds. */
-        boolean isNew(String symbol, long time);
+        /** Whether the history lacks the row of an instrument with this time in milliseconds. Call it in order. */
+        boolean isNew(String symbol, long time, boolean isQuote);
     }
 
     /** Adds the rows of a batch. Ticks of unknown instruments are left out. */
@@ -128,7 +128,7 @@ public final class BatchRows {
             boolean recorded = TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND
                     && ticks.flags(i) != TickFlags.TOPIC_WATERMARK
                     && !TickFlags.isInvented(ticks.flags(i));
-            if (instrument != null && recorded && filter.isNew(instrument.symbol(), time)) {
+            if (instrument != null && recorded && filter.isNew(instrument.symbol(), time, TickFlags.isQuote(ticks.flags(i)))) {
                 addTick(instrument, time * MICROS, ticks.sequence(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             }
         }
@@ -193,7 +193,7 @@ public final class BatchRows {
 
     private void addSignals(SignalBatch batch, Filter filter) {
         for (Signal signal : batch.signals()) {
-            if (filter.isNew(signal.symbol(), signal.cause().time())) {
+            if (filter.isNew(signal.symbol(), signal.cause().time(), false)) {
                 rows.row(signal.cause().time() * MICROS)
                         .put(signal.symbol())
                         .put(signal.cause().sequence())
