@@ -3,6 +3,7 @@ package dev.bourse.history;
 import dev.bourse.history.record.BatchRows;
 import dev.bourse.history.record.LogPosition;
 import dev.bourse.history.record.RowBuilder;
+import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.message.TickBatch;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
  * {@link LogRecorder} of ticks.
  */
 final class BarRecorder {
+    private final HistoryFolder history;
     private final TableRecorder table;
     private final RegularHours hours;
     private final RowBuilder rows = new RowBuilder();
@@ -34,10 +36,21 @@ final class BarRecorder {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Waiter(long[] positions, Promise<Void> reached) {}
 
-    BarRecorder(TableRecorder table, TradingCalendar calendar) {
+    BarRecorder(HistoryFolder history, TableRecorder table, TradingCalendar calendar) {
+        this.history = history;
         this.table = table;
         this.hours = new RegularHours(calendar);
         this.cut = new Cut(0, 0, new long[0]);
+    }
+
+    /** The version of the last row before this process started. */
+    long recordedVersion() {
+        return table.position().isEmpty() ? 0 : Long.parseLong(table.position());
+    }
+
+    /** The version of the latest import. Blocks. */
+    long reservedVersion() throws IOException {
+        return history.reservedVersion();
     }
 
     /** The latest cut. Thread-safe. */
@@ -83,9 +96,9 @@ final class BarRecorder {
      * Call it before the ticks' position is written. After a crash in between, the store ignores the repeated rows.
      * Blocks.
      */
-    void write() throws IOException {
+    void write(long latestVersion) throws IOException {
         if (rows.rows() > 0) {
-            table.write(rows, "");
+            table.write(rows, String.valueOf(latestVersion));
             table.sync();
         }
     }

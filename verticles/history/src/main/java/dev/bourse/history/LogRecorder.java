@@ -135,6 +135,7 @@ final class LogRecorder implements HistoryRecorder {
         this.positions = resume(node, stage, table.position(), created);
         this.durable = positions.clone();
         Arrays.fill(held, -1);
+        bars.ifPresent(recorder -> batches.skipVersions(recorder.recordedVersion()));
     }
 
     /**
@@ -216,11 +217,14 @@ final class LogRecorder implements HistoryRecorder {
     private void pass() {
         boolean last = stopped;
         passes++;
-        read(0, 0)
-                .compose(behind -> {
+        bars.map(recorder -> vertx.executeBlocking(recorder::reservedVersion, false))
+                .orElseGet(() -> Future.succeededFuture(0L))
+                .compose(imported -> read(0, 0).compose(behind -> {
                     lag = behind;
+                    // Only now are all further batches known to follow that import.
+                    batches.skipVersions(behind == 0 ? imported : 0);
                     return write(true);
-                })
+                }))
                 .onFailure(failure -> LOG.warn("history: {}, retrying", failure.getMessage()))
                 .onComplete(done -> next(last));
     }
@@ -385,7 +389,7 @@ final class LogRecorder implements HistoryRecorder {
 
     private void write(String position) throws IOException {
         if (bars.isPresent()) {
-            bars.get().write();
+            bars.get().write(batches.latestVersion());
         }
         table.write(rows, position);
         table.sync();

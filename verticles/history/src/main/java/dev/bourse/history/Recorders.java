@@ -53,7 +53,7 @@ final class Recorders {
         Counter lost = node.telemetry()
                 .counter("history.batches.lost", "Batches that the signal pipeline dropped before they were recorded");
 
-        BarRecorder bars = new BarRecorder(writer(HistoryTable.NEW_BARS), calendar);
+        BarRecorder bars = new BarRecorder(history, writer(HistoryTable.NEW_BARS), calendar);
         LogRecorder ticks =
                 record(Stage.TICKS, node.logs().ticks(), HistoryTable.TICKS, lost, created, Optional.of(bars));
         record(Stage.SIGNALS, node.logs().signals(), HistoryTable.SIGNALS, lost, created, Optional.empty());

@@ -8,9 +8,14 @@ import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.HistoryImport;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarRecord;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.Scale;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
@@ -18,7 +23,10 @@ import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.bus.WarmUpRequest;
 import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.registry.LogLineage;
+import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.OpenApiLibrary;
@@ -31,13 +39,16 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -254,6 +265,155 @@ class HistoryIT {
                         () -> query("SELECT sequence FROM ticks ORDER BY sequence"),
                         equalTo(List.of("1", "2", "3", "4", "5", "6")));
         second.stop().mapEmpty().await();
+    }
+
+    /** Stops the history after two ticks, and loses the logs. */
+    private Instrument loseLogs() {
+        tick(list());
+        HistoryGroup first = start();
+        awaitRows("SELECT count(*) FROM ticks", "2");
+        first.stop().mapEmpty().await();
+        node().close();
+        started = TestNode.stored(folder.resolve("another analysis"));
+        batches = 0;
+        return list();
+    }
+
+    private void awaitRows(String sql, String... rows) {
+        await().pollInterval(Polling.SLOW).until(() -> query(sql), equalTo(List.of(rows)));
+    }
+
+    private void append(TickBatch batch) {
+        LogEntry entry = new LogEntry(batch.header().sequence(), BatchCodec.encode(batch), new byte[0]);
+        node().node()
+                .logs()
+                .ticks()
+                .append(batch.header().partition(), 1, List.of(entry), Optional.empty())
+                .await();
+    }
+
+    @Test
+    @DisplayName("counts the batches that new logs dropped before it returned")
+    void lossInNewLogs() {
+        Instrument instrument = loseLogs();
+        batches = 3;
+        tick(instrument);
+
+        HistoryGroup group = start();
+
+        awaitRows("SELECT count(*) FROM ticks", "4");
+        assertThat(node().telemetry().scrape()).contains("bourse_history_batches_lost_total 3.0");
+        group.stop().mapEmpty().await();
+    }
+
+    @Test
+    @DisplayName("leaves out the ticks that are resent to new logs, but not the late trades after them")
+    void lateTradesInNewLogs() {
+        Instrument instrument = loseLogs();
+        append(ticks(instrument, TIME));
+        append(ticks(instrument, TIME + 10));
+        append(ticks(instrument, TIME - 10));
+
+        HistoryGroup group = start();
+
+        awaitRows("SELECT sequence FROM ticks ORDER BY sequence", "1", "2", "5", "6", "7", "8");
+        group.stop().mapEmpty().await();
+    }
+
+    @Test
+    @DisplayName("remembers after a restart that an instrument has new trades in new logs")
+    void lateTradesAfterARestart() {
+        Instrument instrument = loseLogs();
+        node().node().maps().initialize(MapType.COUNTERS, LogLineage.CREATED, TIME).await();
+        append(ticks(instrument, TIME + 120_000));
+        HistoryGroup first = start();
+        awaitRows("SELECT count(*) FROM ticks", "4");
+        first.stop().mapEmpty().await();
+        append(ticks(instrument, TIME + 10));
+
+        HistoryGroup second = start();
+
+        awaitRows("SELECT count(*) FROM ticks", "6");
+        second.stop().mapEmpty().await();
+    }
+
+    @Test
+    @DisplayName("lets the later version of a bar win, although the clock has stepped back")
+    void clockStepsBack() throws IOException, SQLException {
+        Instrument instrument = list();
+        HistoryGroup group = start();
+        feed(instrument, 1, Instant.parse("2100-01-01T00:00:00Z"));
+        group.stop().mapEmpty().await();
+
+        group = start();
+        feed(instrument, 2, Instant.EPOCH);
+        load(3);
+        load(4);
+        // The first batch ends a pass that may have begun before the import.
+        for (int passes = 0; passes < 2; passes++) {
+            append(bar(instrument, 1, Instant.EPOCH));
+            assertThat(close(instrument)).as("after a resend").isEqualTo("4");
+        }
+        feed(instrument, 5, Instant.EPOCH);
+        group.stop().mapEmpty().await();
+    }
+
+    @Test
+    @DisplayName("lets an import win over the bars that were waiting in the log")
+    void importDuringAnOutage() throws IOException, SQLException {
+        Instrument instrument = list();
+        append(bar(instrument, 1, Instant.ofEpochMilli(TIME)));
+        load(2);
+
+        HistoryGroup group = start();
+
+        assertThat(close(instrument)).isEqualTo("2");
+        group.stop().mapEmpty().await();
+    }
+
+    private static BarRecord minute(int close) {
+        return BarRecord.of(
+                BarRecord.Kind.INTRADAY,
+                TIME,
+                TIME + 60_000,
+                Bar.Prices.flat(BigDecimal.valueOf(close)),
+                BigDecimal.ONE,
+                0);
+    }
+
+    private TickBatch bar(Instrument instrument, int close, Instant published) {
+        TickBatchBuilder batch = new TickBatchBuilder(1);
+        batch.add(instrument.id(), ++sequence, minute(close).time(), 0, 0, 0, 0);
+        batch.attach(minute(close));
+        long nanos = published.toEpochMilli() * 1_000_000;
+        return batch.build(
+                new BatchHeader(node().node().partitions().of(instrument.id()), 1, ++batches, 0, nanos, nanos));
+    }
+
+    /** Logs a bar, and waits until it has won. */
+    private void feed(Instrument instrument, int close, Instant published) {
+        append(bar(instrument, close, published));
+        awaitRows("SELECT close::INT FROM bars", String.valueOf(close));
+    }
+
+    private void load(int close) throws IOException, SQLException {
+        try (HistoryImport target =
+                new HistoryImport(new HistoryFolder(history()), TradingCalendar.of(TradingCalendar.CONTINUOUS), 0)) {
+            target.add("ACME", minute(close));
+            target.finish();
+        }
+    }
+
+    /** The stored close, once the store has all logged batches. */
+    private String close(Instrument instrument) {
+        long[] positions = new long[node().node().partitions().count()];
+        positions[node().node().partitions().of(instrument.id())] = batches;
+        WarmUpRequest.Item item =
+                new WarmUpRequest.Item(instrument.symbols(), Scale.of(instrument), BarRequest.NOW, true);
+        new WarmUpRequest(List.of(item), Map.of(), true, positions)
+                .send(node().node().vertx())
+                .await();
+        return String.join(" ", query("SELECT close::INT FROM bars"));
     }
 
     @Test

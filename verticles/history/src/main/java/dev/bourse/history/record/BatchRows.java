@@ -165,6 +165,16 @@ public final class BatchRows {
         return earliest;
     }
 
+    /** The highest version that {@link #addBars} has used or skipped. */
+    public long latestVersion() {
+        return latestVersion;
+    }
+
+    /** Makes the following bars replace those up to this version. */
+    public void skipVersions(long until) {
+        latestVersion = Math.max(latestVersion, until);
+    }
+
     /** Adds the row of one tick. */
     public void addTick(Instrument instrument, long micros, long sequence, long price, long size, int flags) {
         rows.row(micros).put(instrument.symbol()).put(sequence);

@@ -59,6 +59,9 @@ public final class BarStore implements AutoCloseable {
     static final long DAY = 86_400_000;
 
     private static final long MINUTE = 60_000;
+    /** Leaves room for the versions of bars that are still in the log. */
+    private static final long VERSION_STEP = 1_000_000;
+
     private static final int MEGABYTES = 512;
     private static final int USUAL_DECIMALS = 9;
     private static final String KEY = " USING (symbol, kind, time, version)";
@@ -97,9 +100,13 @@ public final class BarStore implements AutoCloseable {
         this.threads = threads;
     }
 
-    /** A version above all that exist now. */
-    long nextVersion() {
-        latestVersion = Math.max(latestVersion + 1, Clock.SYSTEM.nanos());
+    /** A version above all that any process has used, whatever its clock showed. */
+    long nextVersion() throws IOException, SQLException {
+        locked(() -> {
+            long used = Math.max(history.reservedVersion(), history.recordedVersion());
+            latestVersion = Math.max(used + VERSION_STEP, Clock.SYSTEM.nanos());
+            PrivateFiles.replace(history.versionFile(), String.valueOf(latestVersion));
+        });
         return latestVersion;
     }
 

@@ -122,6 +122,22 @@ public record HistoryFolder(Path path) {
         return Files.exists(fineImports());
     }
 
+    /** The file with the latest {@link BarStore#nextVersion}. */
+    Path versionFile() {
+        return journal(BarSql.INTRADAY).resolve("version");
+    }
+
+    /** The latest version that an import or a computed bar has taken, or 0. */
+    public long reservedVersion() throws IOException {
+        return Files.exists(versionFile()) ? Long.parseLong(Files.readString(versionFile())) : 0;
+    }
+
+    /** The latest version of a feed's bars, or 0. It is the position in their text files. */
+    public long recordedVersion() throws IOException {
+        String position = Journal.position(this, HistoryTable.NEW_BARS);
+        return position.isEmpty() ? 0 : Long.parseLong(position);
+    }
+
     /** The revision of each symbol's latest completed import, one per line. */
     private Path imports() {
         return imported().resolve("symbols");

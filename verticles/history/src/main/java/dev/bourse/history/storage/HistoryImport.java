@@ -16,6 +16,7 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ public final class HistoryImport implements AutoCloseable {
     private final FolderLock lock;
     private final BarStore store;
     private final long version;
+    private final long startMillis = Clock.SYSTEM.millis();
     private final long adjustedUntil;
     private final boolean wasFine;
     private final RowBuilder tickLines = new RowBuilder();
@@ -98,7 +100,8 @@ public final class HistoryImport implements AutoCloseable {
      * @param adjustedUntil see {@link BarRecord#adjustedUntil}
      * @throws FolderLock.InUse if another import is under way
      */
-    public HistoryImport(HistoryFolder history, TradingCalendar calendar, long adjustedUntil) throws IOException {
+    public HistoryImport(HistoryFolder history, TradingCalendar calendar, long adjustedUntil)
+            throws IOException, SQLException {
         this.history = history;
         this.hours = new RegularHours(calendar);
         this.adjustedUntil = adjustedUntil;
@@ -165,7 +168,7 @@ public final class HistoryImport implements AutoCloseable {
         }
         long complete =
                 record.kind() == BarRecord.Kind.DAILY ? hours.at(record.time()).close() : record.time();
-        if (complete > version / 1_000_000) {
+        if (complete > startMillis) {
             unfinished++;
             return;
         }
@@ -267,7 +270,7 @@ public final class HistoryImport implements AutoCloseable {
         finishDay();
         replaced += store.commit();
         store.locked(() -> {
-            history.noteImport(symbols, version / 1_000_000);
+            history.noteImport(symbols, startMillis);
             compareWithSplits();
         });
         return new Result(

@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The newest rows of one table as text files. Rows and the position of their source are appended together, so a source
@@ -55,6 +57,20 @@ public final class Journal implements Closeable {
         }
         Path newest = folder.resolve(names.getLast());
         return new Journal(folder, Segments.of(names.getLast()).orElseThrow().first(), recover(newest));
+    }
+
+    /** The last position in a table's files, or an empty string. Any process can call it. */
+    static String position(HistoryFolder history, HistoryTable table) throws IOException {
+        List<String> names = history.journalNames(table.wireName());
+        if (names.isEmpty()) {
+            return "";
+        }
+        try (FileChannel channel =
+                FileChannel.open(history.journal(table.wireName()).resolve(names.getLast()))) {
+            return lastCommit(channel, channel.size()).map(Recovered::position).orElse("");
+        } catch (NoSuchFileException converted) {
+            return position(history, table);
+        }
     }
 
     /** The position of the source after the last row, empty at the first start. */
@@ -153,7 +169,16 @@ public final class Journal implements Closeable {
     /** Finds the last position in the intact part of a file, and removes everything after it. */
     private static Recovered recover(Path file) throws IOException {
         FileChannel channel = PrivateFiles.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        long size = written(channel);
+        Optional<Recovered> found = lastCommit(channel, written(channel));
+        if (found.isEmpty()) {
+            channel.close();
+            throw new IOException(file + " has no saved position. Move it aside to start a new history");
+        }
+        channel.truncate(found.get().bytes).position(found.get().bytes);
+        return found.get();
+    }
+
+    private static Optional<Recovered> lastCommit(FileChannel channel, long size) throws IOException {
         for (long length = Math.min(TAIL_BYTES, size); ; length = Math.min(2 * length, size)) {
             ByteBuffer tail = ByteBuffer.allocate(Math.toIntExact(length));
             while (tail.hasRemaining() && channel.read(tail, size - length + tail.position()) >= 0) {}
@@ -166,14 +191,11 @@ public final class Journal implements Closeable {
             if (start >= 0) {
                 int lineEnd = text.indexOf('\n', start);
                 long until = size - length + lineEnd + 1;
-                channel.truncate(until);
-                channel.position(until);
                 boolean hasRows = until > lineEnd - start + 1;
-                return new Recovered(channel, until, hasRows, text.substring(start + 1, lineEnd));
+                return Optional.of(new Recovered(channel, until, hasRows, text.substring(start + 1, lineEnd)));
             }
             if (length == size) {
-                channel.close();
-                throw new IOException(file + " has no saved position. Move it aside to start a new history");
+                return Optional.empty();
             }
         }
     }
