@@ -70,6 +70,20 @@ class CorrectionsIT {
     }
 
     @Test
+    void aBarCanBeDeletedTwiceAndRetriesChangeNothing() {
+        String delete = line("delete", "2024-03-05", "'of':'bar','period':'1d'");
+        post(day("04", 100), day("05", 10));
+        post(delete, day("05", 20));
+        awaitCloses("100", "20");
+        post(delete, day("05", 20), day("06", 101));
+        awaitCloses("100", "20", "101");
+
+        assertThat(post(delete).getLong("corrected")).isOne();
+        awaitCloses("100", "101");
+        assertThat(post(delete, day("05", 10)).getLong("repeated")).isEqualTo(2);
+    }
+
+    @Test
     void aSplitCanBeLateReplacedAndDeleted() {
         post(day("04", 700), day("05", 100), day("06", 100), split("05", 2));
         awaitCloses("350", "100", "100");

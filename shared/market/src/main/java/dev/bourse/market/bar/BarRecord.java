@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param close for a split, the new shares. For other actions, the amount
  * @param volume for a split, the old shares
  * @param turnover the sum of price times size, if the flags have {@link #HAS_TURNOVER}
- * @param trades 0 if unknown
+ * @param trades 0 if unknown. For a deletion, the vendor's sequence, which tells it from an earlier one
  * @param minutes the number of minutes with prices in a rollup, otherwise 0
  * @param adjustedUntil the values already reflect all splits up to this epoch millisecond. 0 if they are as traded
  */
@@ -146,7 +146,13 @@ public record BarRecord(
 
     /** A tombstone for the records of this kind and time. */
     public static BarRecord deletion(Kind kind, long start, long end) {
-        return of(kind, start, end, Bar.Prices.flat(BigDecimal.ZERO), BigDecimal.ZERO, DELETED);
+        return deletion(kind, start, end, 0);
+    }
+
+    /** A deletion with the sequence of its vendor. */
+    public static BarRecord deletion(Kind kind, long start, long end, long sequence) {
+        BigDecimal zero = BigDecimal.ZERO;
+        return of(kind, start, end, Bar.Prices.flat(zero), new Bar.Totals(zero, zero, zero, zero, sequence), DELETED);
     }
 
     private static int decimals(BigDecimal... values) {

@@ -50,6 +50,22 @@ final class Fingerprints {
         size = 0;
     }
 
+    /** Forgets the entries from a time on that were added after this one, or all of them if it is unknown. */
+    void forgetAfter(long time, long hash, long from) {
+        int kept = 0;
+        boolean after = !contains(time, hash);
+        for (int index = 0; index < size; index++) {
+            long entry = entries[index];
+            if (after && entry >>> HASH_BITS >= from / 1_000) {
+                forgotten = Math.max(forgotten, entry >>> HASH_BITS);
+            } else {
+                entries[kept++] = entry;
+            }
+            after |= entry == entry(time, hash);
+        }
+        size = kept;
+    }
+
     boolean hasForgotten(long time) {
         return time / 1_000 <= forgotten;
     }

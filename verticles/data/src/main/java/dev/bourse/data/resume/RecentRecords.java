@@ -173,7 +173,8 @@ public final class RecentRecords {
                 return RecordVerdict.ACCEPTED;
             }
             if (bars.contains(record.time(), hash(record))) {
-                return RecordVerdict.REPEATED;
+                // Only the history knows whether there is something to delete again.
+                return record.has(BarRecord.DELETED) ? RecordVerdict.UNVERIFIED : RecordVerdict.REPEATED;
             }
             if (intraday
                     && !record.has(BarRecord.DELETED)
@@ -191,6 +192,11 @@ public final class RecentRecords {
         }
 
         void add(BarRecord record, int limit) {
+            if (record.has(BarRecord.DELETED)
+                    && (bars.contains(record.time(), hash(record)) || bars.hasForgotten(record.time()))) {
+                // If this deletion is part of a retry, the bar that it removes follows, and must reach the history.
+                bars.forgetAfter(record.time(), hash(record), record.start());
+            }
             bars.add(record.time(), hash(record), limit);
             // An official daily bar starts before the latest price, and extended hours can follow it.
             if (record.kind().isBar() && !record.has(BarRecord.DELETED) && record.start() > latestPrice) {

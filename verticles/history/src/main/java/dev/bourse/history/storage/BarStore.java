@@ -258,7 +258,7 @@ public final class BarStore implements AutoCloseable {
         }
     }
 
-    /** The number of these records that are resends of a version before {@code version}. */
+    /** The number of these records that are resends of a version before {@code version}, and had no effect. */
     public int countStored(List<String> symbols, List<BarRecord> records, long version) throws SQLException {
         for (int index = 0; index < records.size(); index++) {
             add(symbols.get(index), version, records.get(index));
@@ -266,7 +266,7 @@ public final class BarStore implements AutoCloseable {
         long count = 0;
         for (String[] partition : stagedPartitions()) {
             select(partition[0], partition[1]);
-            count += count("FROM fresh WHERE %1$s IN (SELECT %1$s FROM earlier WHERE version < %2$s)"
+            count += count("FROM fresh WHERE %1$s IN (SELECT %1$s FROM earlier GROUP BY 1 HAVING max(version) < %2$s)"
                     .formatted(BarSql.CONTENT, version));
         }
         execute("TRUNCATE staged");
@@ -333,6 +333,7 @@ public final class BarStore implements AutoCloseable {
                 ANTI JOIN (SELECT %1$s AS content, version FROM earlier) USING (content, version)
                 JOIN (SELECT %1$s AS content, min(version) AS since FROM (%2$s) GROUP BY ALL) USING (content)
                 WHERE version = since OR %3$s OR %4$s;
+                INSERT INTO added FROM fresh SEMI JOIN (%7$s) %6$s;
                 CREATE OR REPLACE TABLE losers AS FROM (%5$s) ANTI JOIN (FROM earlier WHERE superseded) %6$s
                 """.formatted(
                             BarSql.CONTENT,
@@ -340,7 +341,8 @@ public final class BarStore implements AutoCloseable {
                             BarSql.DERIVED,
                             BarSql.has(BarRecord.IMPORTED),
                             BarSql.losers("FROM earlier UNION ALL FROM added"),
-                            KEY));
+                            KEY,
+                            BarSql.effectiveResends("FROM earlier", "FROM fresh")));
             rows = "FROM added ANTI JOIN losers" + KEY
                     + " UNION ALL SELECT * REPLACE (true AS superseded) FROM (FROM earlier UNION ALL FROM"
                     + " added) SEMI JOIN losers"
@@ -436,8 +438,13 @@ public final class BarStore implements AutoCloseable {
                     String rows = idle
                             ? BarSql.live(paths, "true")
                                     + (" UNION ALL FROM (%s) WHERE superseded AND NOT %s QUALIFY version ="
-                                                    + " min(version) OVER (PARTITION BY %s)")
-                                            .formatted(BarSql.versions(paths), BarSql.DERIVED, BarSql.CONTENT)
+                                                    + " min(version) OVER (PARTITION BY %s)"
+                                                    + " OR bool_or(%s) OVER (PARTITION BY symbol)")
+                                            .formatted(
+                                                    BarSql.versions(paths),
+                                                    BarSql.DERIVED,
+                                                    BarSql.CONTENT,
+                                                    BarSql.has(BarRecord.DELETED))
                             : BarSql.versions(paths);
                     publish(
                             rows,

@@ -122,6 +122,31 @@ public final class BarSql {
             """.formatted(is(Kind.INTRADAY), rows);
     }
 
+    /**
+     * The keys of the resends in {@code fresh} that take effect. A deletion does if a bar has followed it, because it
+     * may be a second one. It may also be part of a retry, so the bar that it removes can be resent in turn.
+     *
+     * @param stored the earlier rows
+     */
+    public static String effectiveResends(String stored, String fresh) {
+        return """
+            WITH seen AS MATERIALIZED (
+              SELECT *, %3$s AS deletes, min(version) OVER same AS since,
+                coalesce(max(version) FILTER (stored) OVER same, since) AS latest
+              FROM (SELECT *, %5$s AS content FROM (SELECT *, true AS stored %1$s UNION ALL SELECT *, false %2$s)
+                WHERE symbol IN (SELECT symbol FROM (%1$s UNION ALL %2$s) WHERE %3$s))
+              WINDOW same AS (PARTITION BY content))
+            SELECT n.symbol, n.kind, n.time, n.version
+            FROM (FROM seen WHERE NOT stored AND version > latest AND NOT %4$s) n
+            JOIN (SELECT *, if(%4$s, version, since) AS introduced FROM seen) o USING (symbol, kind)
+            WHERE o.version < n.version AND o.content <> n.content
+              AND epoch_ms(n.time) < o.until AND epoch_ms(o.time) < n.until
+            GROUP BY n.symbol, n.kind, n.time, n.version
+            HAVING bool_or(o.deletes <> n.deletes AND o.version > n.latest)
+              AND bool_and(n.deletes OR o.introduced < n.since)
+            """.formatted(stored, fresh, has(BarRecord.DELETED), has(BarRecord.IMPORTED), CONTENT);
+    }
+
     /** Converts the scaled integers of rows to decimals. Prices get {@code decimals} places. */
     public static String readable(String rows, int decimals) {
         List<String> columns = new ArrayList<>();

@@ -55,6 +55,7 @@ class BarStoreTest {
     void theLatestVersionWinsUnlessAFeedHasResentIt(long seed) throws IOException, SQLException {
         Random random = new Random(seed);
         List<BarRecord> sent = new ArrayList<>();
+        List<BarRecord> news = new ArrayList<>();
         List<BarRecord> expected = new ArrayList<>();
         for (int round = 0; round < 10; round++) {
             Map<Long, BarRecord> batch = new TreeMap<>();
@@ -65,6 +66,9 @@ class BarStoreTest {
                 boolean imported = random.nextInt(4) == 0;
                 batch.put(store.nextVersion(), imported ? bar.with(BarRecord.IMPORTED, 0, 0) : bar);
                 if (imported || !sent.contains(bar)) {
+                    news.add(bar);
+                }
+                if (imported || bar.has(BarRecord.DELETED) || isLatest(bar, news)) {
                     expected.removeIf(old -> old.start() < bar.end() && bar.start() < old.end());
                     expected.add(bar);
                 }
@@ -87,6 +91,49 @@ class BarStoreTest {
         reader.rollUp(Long.MAX_VALUE);
         assertThat(view("bars")).isEqualTo(aggregate(expected, MINUTE));
         assertThat(view("daily_bars")).isEqualTo(aggregate(expected, BarStore.DAY));
+    }
+
+    /** Whether no other record has overlapped a bar since its first version, apart from resends. */
+    private static boolean isLatest(BarRecord bar, List<BarRecord> news) {
+        return news.stream()
+                .skip(news.indexOf(bar))
+                .noneMatch(other -> !other.equals(bar) && other.start() < bar.end() && bar.start() < other.end());
+    }
+
+    /** Each symbol gets new bars and deletions of one minute, and then all of them again from some point on. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void everyDeletionTakesEffectAndARetryChangesNothing(long seed) throws IOException, SQLException {
+        Random random = new Random(seed);
+        BarRecord deletion = BarRecord.deletion(Kind.INTRADAY, START, START + MINUTE);
+        List<List<BarRecord>> feeds = new ArrayList<>();
+        List<String> expected = new ArrayList<>();
+        for (int symbol = 0; symbol < 100; symbol++) {
+            List<BarRecord> feed = new ArrayList<>();
+            for (int price = 1; price <= 6; price++) {
+                feed.add(random.nextBoolean() ? deletion : bar(START, MINUTE, price));
+            }
+            if (!feed.getLast().equals(deletion)) {
+                expected.add(symbol + " " + feed.getLast().close());
+            }
+            feed.addAll(List.copyOf(feed.subList(random.nextInt(7), 6)));
+            feeds.add(feed);
+        }
+
+        for (int step = 0; step < 12; step++) {
+            for (int symbol = 0; symbol < feeds.size(); symbol++) {
+                if (step < feeds.get(symbol).size()) {
+                    store.add(String.valueOf(symbol), step + 1, feeds.get(symbol).get(step));
+                }
+            }
+            if (random.nextBoolean() || step == 11) {
+                store.commit();
+                store.merge(files, random.nextBoolean() ? Long.MAX_VALUE : 0);
+            }
+        }
+
+        assertThat(store.texts("SELECT concat_ws(' ', symbol, close::INT) FROM (" + history.barView("bars") + ")"))
+                .containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test
