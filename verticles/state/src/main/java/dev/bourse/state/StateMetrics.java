@@ -8,12 +8,17 @@ import dev.bourse.state.instrument.TickOutcome;
 import dev.bourse.state.partition.StatePartition;
 import dev.bourse.state.partition.TickCounts;
 import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The metrics of the state group. Safe for all threads. */
 final class StateMetrics {
+    private static final Logger LOG = LoggerFactory.getLogger(StateMetrics.class);
+
     private final Counter[] outcomes = new Counter[TickOutcome.values().length];
     private final Counter unknown;
     private final Counter missing;
+    private final Counter ignoredDividends;
     private final Counter sent;
     private final Counter derivedDropped;
     private final Counter derivedUndefined;
@@ -36,6 +41,8 @@ final class StateMetrics {
         }
         unknown = telemetry.counter("state.ticks.unknown", "Ticks dropped because the instrument is unknown");
         missing = telemetry.counter("state.ticks.missing", "Missing ticks, detected from sequence gaps");
+        ignoredDividends =
+                telemetry.counter("state.dividends.ignored", "Dividends that were not below the previous close");
         sent = telemetry.counter("state.sent", "States sent to classification");
         derivedDropped = telemetry.counter(
                 "state.derived.dropped", "Intervals that a partition dropped before the derived topics had used them");
@@ -123,6 +130,10 @@ final class StateMetrics {
             }
             add(unknown, outcomes.length, counts.unknown());
             add(missing, outcomes.length + 1, counts.missing());
+            for (String symbol : counts.takeIgnoredDividends()) {
+                ignoredDividends.increment();
+                LOG.warn("{}: ignored a dividend that is not below the previous close. Correct or delete it", symbol);
+            }
         }
 
         private void add(Counter counter, int index, long now) {

@@ -9,10 +9,32 @@ import java.nio.charset.StandardCharsets;
  * docs/concepts/ticks.md has the table.
  */
 public final class SaleConditions {
+    /** The warning about {@linkplain #areVendorCodes a vendor's own codes}. */
+    public static final String IGNORED = "numeric and word conditions are ignored; only US tape condition codes are applied";
+
     /** The letter of each bit in the masks of AlgoSeek and LEAN, from the lowest on. {@code @} restricts nothing. */
     private static final String LETTER_OF_BIT = "@CNRYFO654TL1TZSA@VDWXHKMPQ@E@@I";
 
-    private SaleConditions() {}
+    private static final int SAMPLE_SIZE = 200;
+
+    private int sampled;
+    private boolean hasNumbers;
+    private boolean hasLetters;
+
+    /** Notes the conditions of one of the first trades of a file or a vendor. Later ones are ignored. */
+    public void sample(byte[] bytes, int from, int to) {
+        if (sampled < SAMPLE_SIZE && to > from) {
+            sampled++;
+            String text = new String(bytes, from, to - from, StandardCharsets.US_ASCII);
+            hasNumbers |= text.matches("(\\W*\\d){2}[\\W\\d]*");
+            hasLetters |= text.matches("[\\W\\d]*[@A-MO-Z].*");
+        }
+    }
+
+    /** Whether these are the vendor's own codes, which restrict nothing. Next to numbers such as 37, a 4 is one too. */
+    public boolean areVendorCodes(byte[] bytes, int from, int to) {
+        return to > from && ((hasNumbers && !hasLetters) || !areTapeCodes(bytes, from, to));
+    }
 
     /**
      * The {@link TickFlags} of the condition letters in {@code bytes[from, to)}, such as {@code @F T}. Anything but
@@ -30,7 +52,7 @@ public final class SaleConditions {
      * Whether a string has up to four codes of the tape. The codes 4 to 9 exclude each other, so several digits without
      * a letter are a vendor's own numbers.
      */
-    public static boolean areTapeCodes(byte[] bytes, int from, int to) {
+    private static boolean areTapeCodes(byte[] bytes, int from, int to) {
         int letters = 0;
         int codes = 0;
         for (int index = from; index < to; index++) {

@@ -32,7 +32,7 @@ final class CodedColumns {
     private static final long FNV_PRIME = 0x100000001b3L;
 
     private final Layout layout;
-    private final boolean vendorConditions;
+    private final SaleConditions sampled;
     private final Consumer<String> notes;
 
     /** These columns have few different values, so most rows need no new text. */
@@ -48,8 +48,8 @@ final class CodedColumns {
         }
     }
 
-    CodedColumns(Layout layout, boolean vendorConditions, Consumer<String> notes) {
-        this.vendorConditions = vendorConditions;
+    CodedColumns(Layout layout, SaleConditions sampled, Consumer<String> notes) {
+        this.sampled = sampled;
         this.layout = layout;
         this.notes = notes;
     }
@@ -217,8 +217,8 @@ final class CodedColumns {
         if (isNull(row, column)) {
             return 0;
         }
-        if (vendorConditions || !SaleConditions.areTapeCodes(row.bytes(), row.from(column), row.to(column))) {
-            notes.accept("numeric and word conditions are ignored; only US tape condition codes are applied");
+        if (sampled.areVendorCodes(row.bytes(), row.from(column), row.to(column))) {
+            notes.accept(SaleConditions.IGNORED);
             return 0;
         }
         notes.accept(

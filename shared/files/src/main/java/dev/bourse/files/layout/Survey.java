@@ -1,8 +1,10 @@
 package dev.bourse.files.layout;
 
+import dev.bourse.files.format.SaleConditions;
 import dev.bourse.files.layout.ReadHints.DateOrder;
 import dev.bourse.files.layout.ReadHints.DecimalMark;
 import dev.bourse.files.record.SymbolCache;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -140,14 +142,13 @@ public final class Survey {
         return sample;
     }
 
-    /** Next to numbers such as 37, a 4 is a vendor's code too, and not that of the tape. */
     CodedColumns codes(Layout layout, Consumer<String> notes) {
-        List<String> conditions = sample.stream()
-                .map(row -> row.text(layoutOf(row).column(ColumnRole.CONDITIONS)))
-                .toList();
-        boolean numbered = conditions.stream().anyMatch(text -> text.matches("(\\W*\\d){2}[\\W\\d]*"))
-                && conditions.stream().noneMatch(text -> text.matches("[\\W\\d]*[@A-MO-Z].*"));
-        return new CodedColumns(layout, numbered, notes);
+        SaleConditions conditions = new SaleConditions();
+        for (Row row : sample) {
+            byte[] text = row.text(layoutOf(row).column(ColumnRole.CONDITIONS)).getBytes(StandardCharsets.UTF_8);
+            conditions.sample(text, 0, text.length);
+        }
+        return new CodedColumns(layout, conditions, notes);
     }
 
     TimeText times(Layout layout) {

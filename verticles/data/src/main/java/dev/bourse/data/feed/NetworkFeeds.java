@@ -12,6 +12,7 @@ import dev.bourse.platform.http.Tokens;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /** Tokens and parsers of the network feeds. */
 final class NetworkFeeds {
@@ -50,7 +51,7 @@ final class NetworkFeeds {
             }
         };
         SymbolCache symbols = new SymbolCache(known);
-        return new VendorFields(symbols, calendar);
+        return new VendorFields(symbols, calendar, LoggerFactory.getLogger(NetworkFeeds.class)::warn);
     }
 
     private static boolean isLoopback(String host) {

@@ -364,6 +364,11 @@ public final class InstrumentState {
         }
     }
 
+    /** Whether a dividend at or above the previous close has been ignored since the last call. */
+    public boolean takeIgnoredDividend() {
+        return trades.session().previous().takeIgnoredDividend();
+    }
+
     /** The import revision of the latest warm-up, or {@link WarmUp#STALE} if the state needs one. */
     public long revision() {
         return derived ? Long.MAX_VALUE : stale ? WarmUp.STALE : revision;

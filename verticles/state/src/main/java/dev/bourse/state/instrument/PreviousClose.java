@@ -25,6 +25,16 @@ final class PreviousClose {
     /** Prices before this time do not reflect the pending adjustments. */
     private long pendingFrom;
 
+    /** Only for reporting, so checkpoints leave it out. */
+    private boolean ignoredDividend;
+
+    /** Whether a dividend was too large to be subtracted since the last call. */
+    boolean takeIgnoredDividend() {
+        boolean ignored = ignoredDividend;
+        ignoredDividend = false;
+        return ignored;
+    }
+
     /** The price, or {@link StateField#ABSENT} in the first session. */
     long price() {
         long close = prices.close();
@@ -74,6 +84,7 @@ final class PreviousClose {
             newDividends = 0;
         } else if (newDividends != 0 && time >= pendingFrom) {
             dividends = Math.min(Instrument.MAX_PRICE, dividends + newDividends);
+            ignoredDividend |= prices.close() != StateField.ABSENT && prices.close() <= dividends;
             newDividends = 0;
         }
     }

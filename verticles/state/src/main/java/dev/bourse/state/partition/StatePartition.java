@@ -348,6 +348,7 @@ public final class StatePartition {
         };
         if (seeds.payload(from) instanceof WarmUp warmUp) {
             state.warmUp(warmUp, seeds, from, seeded);
+            counts.countIgnoredDividend(state);
             if (state.newestTime() + state.delay() > watermark) {
                 // The history has let it catch up.
                 state.arrivedAt(watermark);
@@ -576,6 +577,7 @@ public final class StatePartition {
     private @Nullable InstrumentState count(InstrumentState state, long missingBefore, TickOutcome outcome) {
         missing += state.missing() - missingBefore;
         counts.count(outcome);
+        counts.countIgnoredDividend(state);
         lastOutcome = outcome;
         return outcome.isApplied() && state.hasTicks() ? state : null;
     }

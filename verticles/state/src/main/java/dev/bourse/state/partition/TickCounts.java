@@ -1,6 +1,10 @@
 package dev.bourse.state.partition;
 
+import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.TickOutcome;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Counts a partition's ticks by outcome. Written by the partition's thread. Other threads may read slightly older
@@ -12,9 +16,23 @@ public final class TickCounts {
     private volatile long unknown;
     private volatile long missing;
     private long unknownNow;
+    private final Set<String> ignoredDividends = new TreeSet<>();
 
     void count(TickOutcome outcome) {
         outcomes[outcome.ordinal()]++;
+    }
+
+    void countIgnoredDividend(InstrumentState state) {
+        if (state.takeIgnoredDividend()) {
+            ignoredDividends.add(state.instrument().symbol());
+        }
+    }
+
+    /** The symbols whose dividend was not below the previous close, since the last call. For the partition's thread. */
+    public List<String> takeIgnoredDividends() {
+        List<String> symbols = List.copyOf(ignoredDividends);
+        ignoredDividends.clear();
+        return symbols;
     }
 
     void countUnknown() {

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** States do not depend on the batches and partitions of their ticks, and a restored partition continues exactly. */
 class StatePartitionTest {
@@ -81,6 +83,23 @@ class StatePartitionTest {
         assertThatThrownBy(() -> StateCheckpoint.restore(cut, fresh))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("truncated");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99,0", "100,1", "101,1"})
+    void aDividendThatIsNotBelowThePreviousCloseIsReportedOnce(long dividend, int reports) {
+        StatePartition partition = partition(1);
+        long nextDay = START + 86_400_000;
+        TickBatchBuilder ticks = new TickBatchBuilder(3);
+        ticks.add(0, 1, START, 100, 1, TickFlags.TRADE, 0);
+        ticks.add(0, 2, nextDay, dividend, 0, TickFlags.DIVIDEND, 0);
+        ticks.add(0, 3, nextDay, 90, 1, TickFlags.TRADE, 0);
+
+        partition.apply(ticks.build(new BatchHeader(0, 1, 1, START, 0, 0)));
+        assertThat(partition.counts().takeIgnoredDividends()).hasSize(reports);
+
+        partition.apply(batch(List.of(new Tick(0, 4, nextDay + 1, 91, 1)), 2));
+        assertThat(partition.counts().takeIgnoredDividends()).isEmpty();
     }
 
     @Test
