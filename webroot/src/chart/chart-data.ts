@@ -12,6 +12,8 @@ export const MAX_BARS = 10_000;
 const SCREEN = 200;
 /** Milliseconds for which the newest bars wait for the older ones. */
 const PATIENCE = 1_000;
+/** Milliseconds after which a failed page is requested again. */
+export const RETRY_AFTER = 5_000;
 
 /** A candle of the REST API. The chart draws the values that it has. */
 export type Candle = With<Partial<Schema<'AnalysisCandle'>>, 'start' | 'trades'>;
@@ -33,10 +35,12 @@ export class ChartData {
   private mayLoad = false;
   private isExhausted = false;
   private isLate = false;
+  private retry: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     private readonly source: CandleSource,
     private readonly changed: (change: BarChange) => void,
+    private readonly until?: AbortSignal,
   ) {}
 
   /** A few bars are held back until the older ones are known or late, so that the chart does not jump. */
@@ -63,6 +67,11 @@ export class ChartData {
     return this.isExhausted || this.series.length >= MAX_BARS;
   }
 
+  /** Older bars may exist, but the latest request for them has failed. */
+  get isRetrying(): boolean {
+    return this.retry !== undefined;
+  }
+
   /** Whether this many bars lie before the bar of a time. */
   reaches(time: number, bars: number): boolean {
     return (this.series.at(bars)?.[0] ?? Infinity) <= time;
@@ -82,13 +91,14 @@ export class ChartData {
     this.changed(isFull || !this.isLoaded ? { kind: 'all' } : change);
   }
 
-  /** Loads a page of older bars, unless one is in flight or there are no more. After a failure, ask again. */
+  /** Loads a page of older bars, unless one is in flight or there are no more. A failed page is retried. */
   async loadOlder(): Promise<void> {
     const { series } = this;
     if (!this.mayLoad || series.length >= MAX_BARS) {
       return;
     }
     this.mayLoad = false;
+    clearTimeout(this.retry);
     const oldest = series.at(0);
     const page = { limit: PAGE, ...(oldest && { endTime: Math.round(oldest[0] * 1_000) }) };
     const timer = this.isLoaded ? undefined : setTimeout(() => this.stopWaiting(), PATIENCE);
@@ -98,7 +108,10 @@ export class ChartData {
       const added = this.prepend(candles ?? []);
       this.mayLoad = candles === undefined || (added > 0 && candles.length === PAGE);
       this.isExhausted = !this.mayLoad;
-      if (added > 0 || !this.isLoaded || this.isExhausted) {
+      const wasRetrying = this.isRetrying;
+      const fails = candles === undefined && !this.until?.aborted;
+      this.retry = fails ? setTimeout(() => void this.loadOlder(), RETRY_AFTER) : undefined;
+      if (added > 0 || !this.isLoaded || this.isExhausted || fails !== wasRetrying) {
         this.isLoaded = true;
         this.changed({ kind: 'all' });
       }

@@ -358,11 +358,13 @@ class ChartPanel {
   }
 
   private showStatus(): void {
-    const { error, bars = [], isLoaded } = this.content?.data ?? {};
+    const { error, bars = [], isLoaded, isRetrying } = this.content?.data ?? {};
     // The analysis knows a listed instrument only after its first trade.
     const isUntraded = error?.startsWith('symbol must be');
     if (error !== undefined && !isUntraded) {
       this.panel.status('error', error);
+    } else if (isRetrying && !isUntraded) {
+      this.panel.status('stale', 'Older bars are unavailable. Retrying.');
     } else if (bars.length > 0) {
       const market = markets.get(this.symbol);
       const [status, text] = market === undefined ? (['ready'] as const) : statusOf(market, undefined);

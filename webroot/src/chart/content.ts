@@ -17,13 +17,18 @@ export function watchContent(
 ): Content {
   const candles = async (of: string, query: object): Promise<readonly Candle[]> => {
     const path = pathOf('v1/analysis/candles', { symbol: of, ...query, simulated: 'true' });
-    return (await server.call('GET', path, undefined, { signal: until })).candles;
+    const response = await server.call('GET', path, undefined, { signal: until });
+    if (response.partial) {
+      throw new Error('The history is unavailable.');
+    }
+    return response.candles;
   };
   const watch = (of: string, indicators: string, listener: (change: BarChange) => void): ChartData => {
     const query = { period, ...(indicators !== '' && { indicators }) };
     const bars = new ChartData(
       (page) => candles(of, { ...query, ...page }),
       (change) => until.aborted || listener(change),
+      until,
     );
     closeOn(
       until,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { setImmediate as settled } from 'node:timers/promises';
-import { ChartData, MAX_BARS, PAGE, type Candle } from '../../src/chart/chart-data.ts';
+import { ChartData, MAX_BARS, PAGE, RETRY_AFTER, type Candle } from '../../src/chart/chart-data.ts';
 import type { BarTuple, ChartPart } from '../../src/frame/wire.ts';
 
 const RSI = { name: 'rsi:14', unit: 'percent', columns: ['rsi_14'] } as const;
@@ -60,6 +60,27 @@ describe('the bars of a chart', () => {
     }
 
     assert.deepEqual(asked, [9_000_000, 7_000, 7_000]);
+  });
+
+  it('fill themselves once the history is back', async ({ mock }) => {
+    mock.timers.enable({ apis: ['setTimeout'] });
+    const { data, asked } = answering(new Error('partial'), new Error('partial'), [{ ...PRICES, start: 60e6 }]);
+
+    data.apply(frame([120_000]));
+    const states = [];
+    for (let retries = 0; retries < 4; retries++) {
+      await settled();
+      states.push([data.bars.length, data.isRetrying]);
+      mock.timers.tick(RETRY_AFTER);
+    }
+
+    assert.deepEqual(states, [
+      [1, true],
+      [1, true],
+      [2, false],
+      [2, false],
+    ]);
+    assert.equal(asked.length, 3);
   });
 
   it('ignore a page that was requested before a split', async () => {

@@ -8229,6 +8229,9 @@ components:
         candles:
           type: array
           items: {$ref: '#/components/schemas/AnalysisCandle'}
+        partial:
+          type: boolean
+          description: True if the history service is down or busy. Older candles may be missing and indicators may differ, so retry in a few seconds
       examples: [{symbol: ACME, period: 1m, candles: [{start: 1772485740000000, end: 1772485800000000, open: '100.00', high: '102.00', low: '99.00', close: '101.00',
               volume: '700', buyVolume: '400', sellVolume: '200', turnover: '70350.00', trades: 12, vwap: '100.500000', indicators: {atr_14: '3.000000'}}]}]
     VenueBooks:

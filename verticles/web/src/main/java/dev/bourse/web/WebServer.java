@@ -186,7 +186,7 @@ public final class WebServer extends VerticleBase {
         updates.onArrival(turns::wake);
         clients.onConnect(turns::wake);
         setInstruments(node.instruments().universe());
-        HistoryQueries history = new HistoryQueries(node.vertx(), context);
+        HistoryQueries history = new HistoryQueries(node, context);
 
         PublishedEngines published = new PublishedEngines(vertx, new ConditionChecks(node, context)::published);
         if (options.access().mode() != AccessPolicy.Mode.LOCAL) {
@@ -197,6 +197,9 @@ public final class WebServer extends VerticleBase {
         Bridge bridge = new Bridge(clients, published, options.sockets(), node.clock(), node.telemetry());
         chartChecks = new OnDemandTimer(context, CHART_CHECK_MILLIS, () -> {
             charts.due(node.clock().monotonicMillis()).forEach(request -> refresh(request, ofCharts, history));
+            charts.awaitingHistory(node.clock().monotonicMillis())
+                    .forEach(chart -> warmUp(chart, ofCharts, history)
+                            .onSuccess(found -> charts.historyChecked(chart, found.isPartial())));
             return charts.size() > 0;
         });
         vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> turns.wake());
@@ -392,6 +395,8 @@ public final class WebServer extends VerticleBase {
                 .map(bars -> BarLookup.withoutPast(upstreams.simulation(), bars))
                 .compose(bars -> (chart.needsWarmUp(bars)
                                 ? warmUp(chart, owners, history)
+                                        .onSuccess(found -> charts.warmedUp(chart, found.isPartial()))
+                                        .map(BarLookup.Found::all)
                                 : Future.succeededFuture(bars))
                         .onSuccess(warmUp -> charts.answered(request, bars, warmUp)))
                 .onFailure(failure -> {
@@ -403,7 +408,7 @@ public final class WebServer extends VerticleBase {
                 });
     }
 
-    private Future<List<Bar>> warmUp(Chart chart, OwnerQueries owners, HistoryQueries history) {
+    private Future<BarLookup.Found> warmUp(Chart chart, OwnerQueries owners, HistoryQueries history) {
         return PoolPermits.during(
                 warmUps,
                 Party.of("charts"),
@@ -412,8 +417,7 @@ public final class WebServer extends VerticleBase {
                                 chart.instrument(),
                                 chart.period(),
                                 Chart.BARS + Indicator.warmUpBars(chart.indicators()),
-                                BarLookup.NOW)
-                        .map(BarLookup.Found::all));
+                                BarLookup.NOW));
     }
 
     private void setInstruments(Universe universe) {

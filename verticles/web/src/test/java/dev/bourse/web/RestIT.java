@@ -5,7 +5,11 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.LogLineage;
+import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractCalls;
@@ -33,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -294,6 +299,29 @@ class RestIT {
         assertThat(answer.header("retry-after")).isEqualTo("1");
         web.stop().await(20, TimeUnit.SECONDS);
         silent.vertx.close().await();
+    }
+
+    @Test
+    void candlesArePartialWhileTheHistoryIsDown() throws Exception {
+        FakeCluster recorded = new FakeCluster(Vertx.vertx(), 10);
+        Node node = recorded.node();
+        WebGroup web = new WebGroup();
+        web.deploy(node, Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
+        Callable<Boolean> partial = () -> valid(
+                        "analysisCandles",
+                        call(HttpMethod.GET, web.port(), "/v1/analysis/candles?symbol=S00001&limit=5000", Map.of()))
+                .getBoolean("partial", false);
+        assertThat(partial.call()).as("without a history group").isFalse();
+
+        node.maps().initialize(MapType.COUNTERS, LogLineage.CREATED, 1L).await();
+        assertThat(partial.call()).isTrue();
+
+        recorded.vertx
+                .eventBus()
+                .consumer(BarRequest.ADDRESS, message -> message.reply(JsonObject.of("bars", new JsonArray())));
+        assertThat(partial.call()).isFalse();
+        web.stop().await(20, TimeUnit.SECONDS);
+        recorded.vertx.close().await();
     }
 
     @Test

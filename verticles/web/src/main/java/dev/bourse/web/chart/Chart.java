@@ -40,7 +40,11 @@ public final class Chart {
     long seenRow = -1;
     private long seenState;
     private long seenTime = Long.MIN_VALUE;
-    private boolean isCorrected;
+    boolean isCorrected;
+    /** Whether the indicators have started without the history. */
+    boolean lacksHistory;
+
+    long historyRequestedAtMillis = Long.MIN_VALUE / 2;
 
     private record Entry(Bar bar, long version) {}
 

@@ -23,6 +23,8 @@ public final class Charts {
     /** Number of answers after which all bars are requested again. */
     static final int COMPLETE_EVERY = 30;
 
+    static final long HISTORY_RETRY_MILLIS = 10_000;
+
     private final MarketView market;
     private final long refreshMillis;
 
@@ -99,6 +101,30 @@ public final class Charts {
         chart.merge(bars);
         chart.answersSinceComplete = all ? 0 : chart.answersSinceComplete + 1;
         chart.isComplete = chart.answersSinceComplete < COMPLETE_EVERY;
+    }
+
+    /** Notes whether the history was missing from the bars that start a chart's indicators. */
+    public void warmedUp(Chart chart, boolean isPartial) {
+        chart.lacksHistory = isPartial;
+    }
+
+    /** The charts that should try the history again, while their bars keep updating. See {@link #historyChecked}. */
+    public List<Chart> awaitingHistory(long nowMillis) {
+        List<Chart> due = charts.values().stream()
+                .filter(chart ->
+                        chart.lacksHistory && nowMillis - chart.historyRequestedAtMillis >= HISTORY_RETRY_MILLIS)
+                .toList();
+        due.forEach(chart -> chart.historyRequestedAtMillis = nowMillis);
+        return due;
+    }
+
+    /** Restarts a chart once the history responds. */
+    public void historyChecked(Chart chart, boolean isPartial) {
+        if (!isPartial && chart.lacksHistory) {
+            chart.isCorrected = true;
+            chart.isComplete = false;
+            chart.seenRow = -1;
+        }
     }
 
     /** Handles a request for a period that the owner does not compute. */

@@ -9,6 +9,9 @@ import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.LogLineage;
+import dev.bourse.platform.cluster.registry.SharedMaps;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Context;
@@ -28,20 +31,25 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Adds bars and signals of the history to those that the analysis has. Without a history, or if it does not answer in
- * time, there are no older ones. Call it on the clients' context. The answers arrive on the same context.
+ * Adds bars and signals of the history to those that the analysis has. Without a history, there are no older ones. Call
+ * it on the clients' context. The answers arrive on the same context.
  */
 public final class HistoryQueries {
     /** The first query of a process takes longest. */
     private static final long TIMEOUT_MILLIS = 5_000;
 
     private final Vertx clustered;
+    private final SharedMaps maps;
     private final Context clusterContext;
     private final Context callerContext;
     private final DeliveryOptions options = new DeliveryOptions().setSendTimeout(TIMEOUT_MILLIS);
 
-    public HistoryQueries(Vertx clustered, Context callerContext) {
-        this.clustered = clustered;
+    /** @param isPartial whether older bars may be missing, because the history is down or busy */
+    public record Bars(List<Bar> bars, boolean isPartial) {}
+
+    public HistoryQueries(Node node, Context callerContext) {
+        this.clustered = node.vertx();
+        this.maps = node.maps();
         this.clusterContext = clustered.getOrCreateContext();
         this.callerContext = callerContext;
     }
@@ -53,21 +61,21 @@ public final class HistoryQueries {
      * @param analysed the bars of the analysis, oldest first
      * @param end only bars that start before this time in microseconds
      */
-    public Future<List<Bar>> barsBefore(
+    public Future<Bars> barsBefore(
             Instrument instrument, BarSize period, int limit, List<Bar> analysed, long end) {
         List<Bar> newest = analysed.stream().filter(bar -> bar.start() < end).toList();
         int known = newest.size();
         if (known >= limit || !period.isTime()) {
-            return Future.succeededFuture(newest);
+            return Future.succeededFuture(new Bars(newest, false));
         }
         long endMillis = end == Long.MAX_VALUE ? BarRequest.NOW : Math.ceilDiv(end, 1_000);
         long before = known < 2 ? endMillis : newest.get(1).start() / 1_000;
         BarRequest request = BarRequest.of(instrument, period, before, limit - Math.max(0, known - 1));
-        return this.<JsonObject, List<Bar>>send(
+        return this.<JsonObject, Bars>send(
                 BarRequest.ADDRESS,
                 request.json(),
-                answer -> join(BarJson.decode(answer.getJsonArray("bars")), newest),
-                newest);
+                answer -> new Bars(join(BarJson.decode(answer.getJsonArray("bars")), newest), false),
+                new Bars(newest, LogLineage.hasHistory(maps)));
     }
 
     /**

@@ -54,10 +54,11 @@ final class AnalysisDocuments {
                 encoded.get(index - first).simulated(true);
             }
         }
-        return new Api.AnalysisCandles()
+        Api.AnalysisCandles document = new Api.AnalysisCandles()
                 .symbol(instrument.symbol())
                 .period(period.toString())
                 .candles(encoded);
+        return found.isPartial() ? document.partial(true) : document;
     }
 
     /** Invented volume has no side. The folder of an earlier release has real bars of that time. */

@@ -30,8 +30,12 @@ public record BarLookup(
     /** The most bars that the state group returns. */
     static final int MAX_BARS = SEARCHED_BARS + Indicator.WARM_UP_BARS;
 
-    /** Bars, oldest first. */
-    public record Found(List<Bar> invented, List<Bar> real) {
+    /**
+     * Bars, oldest first.
+     *
+     * @param isPartial whether older bars may be missing, because the history is down or busy
+     */
+    public record Found(List<Bar> invented, List<Bar> real, boolean isPartial) {
         /** The invented bars, followed by the real ones. */
         public List<Bar> all() {
             return Stream.concat(invented.stream(), real.stream()).toList();
@@ -61,11 +65,11 @@ public record BarLookup(
                                 () -> market.past(
                                         instrument.symbols().getFirst(),
                                         period,
-                                        real.stream().findFirst(),
+                                        real.bars().stream().findFirst(),
                                         end,
-                                        count - real.size()),
+                                        count - real.bars().size()),
                                 false))
                         .orElseGet(() -> Future.succeededFuture(List.of()))
-                        .map(invented -> new Found(invented, real)));
+                        .map(invented -> new Found(invented, real.bars(), real.isPartial())));
     }
 }

@@ -99,6 +99,29 @@ class ChartsTest {
     }
 
     @Test
+    void indicatorsThatStartedWithoutTheHistoryRestartWhenItReturns() {
+        Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, Indicator.parseAll("sma:4"));
+        charts.warmedUp(chart, true);
+        charts.answered(charts.due(0).getFirst(), bars(3, 4), List.of());
+        assertThat(charts.awaitingHistory(0)).containsExactly(chart);
+        charts.historyChecked(chart, true);
+        assertThat(charts.due(9_000)).isEmpty();
+        assertThat(charts.awaitingHistory(9_000)).isEmpty();
+        assertThat(charts.awaitingHistory(10_000)).containsExactly(chart);
+
+        charts.historyChecked(chart, false);
+        assertThat(chart.needsWarmUp(bars(3, 4))).isTrue();
+        charts.warmedUp(chart, false);
+        charts.answered(charts.due(10_000).getFirst(), bars(3, 4), bars(0, 1, 2));
+
+        assertThat(chart.restartedAfter(0)).isTrue();
+        assertThat(chart.changedAfter(0))
+                .hasSize(2)
+                .allMatch(bar -> bar.indicators().containsKey("sma_4"));
+        assertThat(charts.awaitingHistory(60_000)).isEmpty();
+    }
+
+    @Test
     void aFailedRequestIsRepeated() {
         charts.acquire(instrument(1), BarSize.MINUTE, List.of());
         charts.failed(charts.due(0).getFirst());
