@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time of each instrument's newest row on each day. With it, ticks that a feed sends again are left out. A feed resends
- * in the order of time, so once an instrument has a new trade, older ones are late rather than resent. The days
+ * The time of each instrument's newest row on each day. With it, ticks that a feed sends again are left out. A feed
+ * resends in the order of time, so once an instrument has a new trade, older ones are late rather than resent. The days
  * are loaded in blocks, when the first tick of a block arrives.
  */
 final class RecordedDays implements BatchRows.Filter {

@@ -324,7 +324,10 @@ class HistoryIT {
     @DisplayName("remembers after a restart that an instrument has new trades in new logs")
     void lateTradesAfterARestart() {
         Instrument instrument = loseLogs();
-        node().node().maps().initialize(MapType.COUNTERS, LogLineage.CREATED, TIME).await();
+        node().node()
+                .maps()
+                .initialize(MapType.COUNTERS, LogLineage.CREATED, TIME)
+                .await();
         append(ticks(instrument, TIME + 120_000));
         HistoryGroup first = start();
         awaitRows("SELECT count(*) FROM ticks", "4");

@@ -1,6 +1,5 @@
 package dev.bourse.web;
 
-import dev.bourse.market.bar.Bar;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Universe;

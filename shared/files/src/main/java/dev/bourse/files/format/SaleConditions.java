@@ -10,7 +10,8 @@ import java.nio.charset.StandardCharsets;
  */
 public final class SaleConditions {
     /** The warning about {@linkplain #areVendorCodes a vendor's own codes}. */
-    public static final String IGNORED = "numeric and word conditions are ignored; only US tape condition codes are applied";
+    public static final String IGNORED =
+            "numeric and word conditions are ignored; only US tape condition codes are applied";
 
     /** The letter of each bit in the masks of AlgoSeek and LEAN, from the lowest on. {@code @} restricts nothing. */
     private static final String LETTER_OF_BIT = "@CNRYFO654TL1TZSA@VDWXHKMPQ@E@@I";

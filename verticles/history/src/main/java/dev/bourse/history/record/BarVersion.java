@@ -10,8 +10,8 @@ import dev.bourse.market.bar.RegularHours;
  *
  * @param time the epoch millisecond at which the key starts
  * @param until the first millisecond after the key
- * @param version when the record was received, in epoch nanoseconds, but above all earlier versions even if a
- *     clock has stepped back
+ * @param version when the record was received, in epoch nanoseconds, but above all earlier versions even if a clock has
+ *     stepped back
  */
 public record BarVersion(long time, String symbol, long until, long version, BarRecord record) {
     private static final long DAY = 86_400_000;

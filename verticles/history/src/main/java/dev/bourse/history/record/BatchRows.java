@@ -128,7 +128,9 @@ public final class BatchRows {
             boolean recorded = TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND
                     && ticks.flags(i) != TickFlags.TOPIC_WATERMARK
                     && !TickFlags.isInvented(ticks.flags(i));
-            if (instrument != null && recorded && filter.isNew(instrument.symbol(), time, TickFlags.isQuote(ticks.flags(i)))) {
+            if (instrument != null
+                    && recorded
+                    && filter.isNew(instrument.symbol(), time, TickFlags.isQuote(ticks.flags(i)))) {
                 addTick(instrument, time * MICROS, ticks.sequence(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             }
         }

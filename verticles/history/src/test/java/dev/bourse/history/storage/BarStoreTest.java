@@ -123,7 +123,8 @@ class BarStoreTest {
         for (int step = 0; step < 12; step++) {
             for (int symbol = 0; symbol < feeds.size(); symbol++) {
                 if (step < feeds.get(symbol).size()) {
-                    store.add(String.valueOf(symbol), step + 1, feeds.get(symbol).get(step));
+                    store.add(
+                            String.valueOf(symbol), step + 1, feeds.get(symbol).get(step));
                 }
             }
             if (random.nextBoolean() || step == 11) {

@@ -61,8 +61,7 @@ public final class HistoryQueries {
      * @param analysed the bars of the analysis, oldest first
      * @param end only bars that start before this time in microseconds
      */
-    public Future<Bars> barsBefore(
-            Instrument instrument, BarSize period, int limit, List<Bar> analysed, long end) {
+    public Future<Bars> barsBefore(Instrument instrument, BarSize period, int limit, List<Bar> analysed, long end) {
         List<Bar> newest = analysed.stream().filter(bar -> bar.start() < end).toList();
         int known = newest.size();
         if (known >= limit || !period.isTime()) {
