@@ -53,7 +53,7 @@ final class Recorders {
         Counter lost = node.telemetry()
                 .counter("history.batches.lost", "Batches that the signal pipeline dropped before they were recorded");
 
-        BarRecorder bars = new BarRecorder(writer(HistoryTable.NEW_BARS), calendar);
+        BarRecorder bars = new BarRecorder(history, writer(HistoryTable.NEW_BARS), calendar);
         LogRecorder ticks =
                 record(Stage.TICKS, node.logs().ticks(), HistoryTable.TICKS, lost, created, Optional.of(bars));
         record(Stage.SIGNALS, node.logs().signals(), HistoryTable.SIGNALS, lost, created, Optional.empty());
@@ -93,7 +93,7 @@ final class Recorders {
 
     private LogRecorder record(
             Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created, Optional<BarRecorder> bars) {
-        RecordedDays recorded = new RecordedDays(node.vertx(), new HistoryDatabase(history), table);
+        RecordedDays recorded = new RecordedDays(node, new HistoryDatabase(history), table, created);
         LogRecorder recorder = new LogRecorder(node, stage, log, writer(table), lost, created, recorded, bars);
         node.telemetry()
                 .gauge(

@@ -55,6 +55,9 @@ public final class BarStore implements AutoCloseable {
     static final long DAY = 86_400_000;
 
     private static final long MINUTE = 60_000;
+    /** Leaves room for the versions of bars that are still in the log. */
+    private static final long VERSION_STEP = 1_000_000;
+
     private static final int MEGABYTES = 512;
     private static final int USUAL_DECIMALS = 9;
     private static final String KEY = " USING (symbol, kind, time, version)";
@@ -92,9 +95,13 @@ public final class BarStore implements AutoCloseable {
         this.threads = threads;
     }
 
-    /** A version above all that exist now. */
-    long nextVersion() {
-        latestVersion = Math.max(latestVersion + 1, Clock.SYSTEM.nanos());
+    /** A version above all that any process has used, whatever its clock showed. */
+    long nextVersion() throws IOException, SQLException {
+        locked(() -> {
+            long used = Math.max(history.reservedVersion(), history.recordedVersion());
+            latestVersion = Math.max(used + VERSION_STEP, Clock.SYSTEM.nanos());
+            PrivateFiles.replace(history.versionFile(), String.valueOf(latestVersion));
+        });
         return latestVersion;
     }
 
@@ -233,7 +240,7 @@ public final class BarStore implements AutoCloseable {
         }
     }
 
-    /** The number of these records that are resends of a version before {@code version}. */
+    /** The number of these records that are resends of a version before {@code version}, and had no effect. */
     public int countStored(List<String> symbols, List<BarRecord> records, long version) throws SQLException {
         for (int index = 0; index < records.size(); index++) {
             add(symbols.get(index), version, records.get(index));
@@ -241,7 +248,7 @@ public final class BarStore implements AutoCloseable {
         long count = 0;
         for (String[] partition : stagedPartitions()) {
             select(partition[0], partition[1]);
-            count += count("FROM fresh WHERE %1$s IN (SELECT %1$s FROM earlier WHERE version < %2$s)"
+            count += count("FROM fresh WHERE %1$s IN (SELECT %1$s FROM earlier GROUP BY 1 HAVING max(version) < %2$s)"
                     .formatted(BarSql.CONTENT, version));
         }
         execute("TRUNCATE staged");
@@ -308,6 +315,7 @@ public final class BarStore implements AutoCloseable {
                 ANTI JOIN (SELECT %1$s AS content, version FROM earlier) USING (content, version)
                 JOIN (SELECT %1$s AS content, min(version) AS since FROM (%2$s) GROUP BY ALL) USING (content)
                 WHERE version = since OR %3$s OR %4$s;
+                INSERT INTO added FROM fresh SEMI JOIN (%7$s) %6$s;
                 CREATE OR REPLACE TABLE losers AS FROM (%5$s) ANTI JOIN (FROM earlier WHERE superseded) %6$s
                 """.formatted(
                             BarSql.CONTENT,
@@ -315,7 +323,8 @@ public final class BarStore implements AutoCloseable {
                             BarSql.DERIVED,
                             BarSql.has(BarRecord.IMPORTED),
                             BarSql.losers("FROM earlier UNION ALL FROM added"),
-                            KEY));
+                            KEY,
+                            BarSql.effectiveResends("FROM earlier", "FROM fresh")));
             rows = "FROM added ANTI JOIN losers" + KEY
                     + " UNION ALL SELECT * REPLACE (true AS superseded) FROM (FROM earlier UNION ALL FROM"
                     + " added) SEMI JOIN losers"
@@ -411,8 +420,13 @@ public final class BarStore implements AutoCloseable {
                     String rows = idle
                             ? BarSql.live(paths, "true")
                                     + (" UNION ALL FROM (%s) WHERE superseded AND NOT %s QUALIFY version ="
-                                                    + " min(version) OVER (PARTITION BY %s)")
-                                            .formatted(BarSql.versions(paths), BarSql.DERIVED, BarSql.CONTENT)
+                                                    + " min(version) OVER (PARTITION BY %s)"
+                                                    + " OR bool_or(%s) OVER (PARTITION BY symbol)")
+                                            .formatted(
+                                                    BarSql.versions(paths),
+                                                    BarSql.DERIVED,
+                                                    BarSql.CONTENT,
+                                                    BarSql.has(BarRecord.DELETED))
                             : BarSql.versions(paths);
                     publish(
                             rows,
