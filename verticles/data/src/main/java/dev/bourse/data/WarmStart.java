@@ -103,7 +103,6 @@ final class WarmStart {
                 && active.stream().noneMatch(pipeline -> queue(pipeline).hasQueued())) {
             busy = true;
             current.retainAll(active);
-            Round round = new Round();
             // Only a service that has lost its instruments needs those of the feeds.
             if (revision < 0
                     && node.instruments().universe().instruments().stream()
@@ -112,13 +111,16 @@ final class WarmStart {
             }
             request(WarmUpRequest.IMPORTS, revision)
                     .compose(this::imported)
-                    .compose(added -> Future.join(active.stream()
-                            .map(pipeline -> collect(pipeline, round))
-                            .toList()))
-                    .compose(collected -> fetch(round))
+                    .compose(added -> collect(active))
+                    .compose(round -> hasWork(round)
+                            ? fetch(next(round), round).compose(fetched -> readAhead(active, round, fetched))
+                            : Future.succeededFuture())
                     .onFailure(this::failed)
                     .onComplete(done -> {
                         busy = false;
+                        if (pending == 0 || done.failed()) {
+                            active.forEach(pipeline -> queue(pipeline).endRequests());
+                        }
                         active.forEach(this::resume);
                         schedule();
                     });
@@ -173,6 +175,11 @@ final class WarmStart {
                 }));
     }
 
+    private Future<Round> collect(List<PartitionPipeline> active) {
+        Round round = new Round();
+        return Future.join(active.stream().map(pipeline -> collect(pipeline, round)).toList()).map(round);
+    }
+
     /** A partition whose state does not respond is left to a later round. */
     private Future<?> collect(PartitionPipeline pipeline, Round round) {
         WarmUpQueue queue = queue(pipeline);
@@ -204,20 +211,37 @@ final class WarmStart {
                 .otherwiseEmpty();
     }
 
-    private Future<?> fetch(Round round) {
+    private boolean hasWork(Round round) {
         pending = round.due.size();
-        if (pending == 0) {
-            pipelines.forEach(pipeline -> queue(pipeline).endRequests());
-        }
-        if (pending == 0 || round.unappliedBytes > MAX_UNAPPLIED_BYTES) {
-            return Future.succeededFuture();
-        }
-        List<Due> next = round.due.stream()
+        return pending > 0 && round.unappliedBytes <= MAX_UNAPPLIED_BYTES;
+    }
+
+    private List<Due> next(Round round) {
+        return round.due.stream()
                 .sorted(Comparator.comparing((Due due) -> queue(due.pipeline).hasTicks(due.instrument.id()))
                         .thenComparing(due -> due.instrument.symbol().compareTo(cursor) <= 0)
                         .thenComparing(due -> due.instrument.symbol()))
                 .limit(instrumentsPerRequest)
                 .toList();
+    }
+
+    /** Lets the history read the next instruments while the states apply the fetched ones. */
+    private Future<Void> readAhead(List<PartitionPipeline> active, Round round, List<Due> fetched) {
+        round.due.removeIf(Set.copyOf(fetched)::contains);
+        List<Due> next = next(round);
+        if (next.isEmpty()
+                || !hasWork(round)
+                || !next.stream().allMatch(due -> queue(due.pipeline).sharesPosition(due.instrument.id()))) {
+            return Future.succeededFuture();
+        }
+        Future<List<Due>> ahead = fetch(next, round);
+        Future<Round> later = collect(active);
+        active.forEach(this::resume);
+        return Future.join(ahead, later).compose(both -> readAhead(active, later.result(), ahead.result()));
+    }
+
+    /** Queues the warm-ups of the leading instruments, and returns those instruments. */
+    private Future<List<Due>> fetch(List<Due> next, Round round) {
         long[] positions = new long[node.partitions().count()];
         List<WarmUpRequest.Item> items = new ArrayList<>();
         next.forEach(due -> queue(due.pipeline).beginRequest(due.instrument.id()));
@@ -231,10 +255,10 @@ final class WarmStart {
         }
         return new WarmUpRequest(items, round.lookbacks, true, positions)
                 .send(node.vertx())
-                .onSuccess(response -> accept(next, response));
+                .map(response -> accept(next, response));
     }
 
-    private void accept(List<Due> requested, WarmUpRequest.Response response) {
+    private List<Due> accept(List<Due> requested, WarmUpRequest.Response response) {
         int covered = response.warmUps().size();
         for (int index = 0; index < covered; index++) {
             Due due = requested.get(index);
@@ -250,6 +274,7 @@ final class WarmStart {
                 : Math.clamp(covered * 3L / 2 + 1, instrumentsPerRequest, MAX_INSTRUMENTS);
         logged.add(covered);
         progressAt = node.clock().monotonicMillis();
+        return requested.subList(0, covered);
     }
 
     private void failed(Throwable failure) {
@@ -261,7 +286,6 @@ final class WarmStart {
             LOG.warn("warm-ups and corrections are delayed until the history group responds: {}", failure.getMessage());
         }
         pending = absent ? 0 : pending;
-        pipelines.forEach(pipeline -> queue(pipeline).endRequests());
         releaseAll();
     }
 

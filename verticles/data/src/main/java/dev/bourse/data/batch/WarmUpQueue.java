@@ -165,15 +165,21 @@ public final class WarmUpQueue {
      * has to convert its latest files for each new one.
      */
     public void beginRequest(int instrument) {
-        if (retained == null
-                || served.get(instrument)
-                || lastCorrection > retainedAfter
-                || retainedTicks > MAX_SHARED_TICKS) {
+        if (!sharesPosition(instrument)) {
+            assert !hasQueued() : "queued warm-ups need the retained batches";
             retained = new ArrayList<>();
             retainedTicks = 0;
             retainedAfter = lastWithTicks;
             served.clear();
         }
+    }
+
+    /** Whether a request can keep the position of the previous one, and so may begin while warm-ups are queued. */
+    public boolean sharesPosition(int instrument) {
+        return retained != null
+                && !served.get(instrument)
+                && lastCorrection <= retainedAfter
+                && retainedTicks <= MAX_SHARED_TICKS;
     }
 
     /** The batch that the history must have stored for the current request. */
@@ -185,6 +191,7 @@ public final class WarmUpQueue {
     public void add(int instrument, WarmUp warmUp, long position) {
         if (retained != null) {
             queued.add(new Entry(instrument, warmUp, position));
+            unapplied.put(instrument, new Unapplied(Long.MAX_VALUE, warmUp.bytes()));
             release(instrument);
             served.set(instrument);
             corrections.computeIfPresent(instrument, (id, batch) -> batch <= position ? null : batch);
@@ -202,7 +209,7 @@ public final class WarmUpQueue {
         return unapplied.values().stream().mapToLong(Unapplied::bytes).sum();
     }
 
-    /** Whether the instrument has a logged warm-up that the state group has not applied yet. */
+    /** Whether the instrument has a queued or logged warm-up that the state group has not applied yet. */
     public boolean isUnapplied(int instrument) {
         return unapplied.containsKey(instrument);
     }
