@@ -177,7 +177,10 @@ final class WarmStart {
 
     private Future<Round> collect(List<PartitionPipeline> active) {
         Round round = new Round();
-        return Future.join(active.stream().map(pipeline -> collect(pipeline, round)).toList()).map(round);
+        return Future.join(active.stream()
+                        .map(pipeline -> collect(pipeline, round))
+                        .toList())
+                .map(round);
     }
 
     /** A partition whose state does not respond is left to a later round. */

@@ -77,6 +77,7 @@ class HistoryIT {
     private @Nullable TestNode started;
     private HistoryDatabase database;
     private TestSessions sessions = TestSessions.standingStill();
+    private String access = "auto";
     private long batches;
     private long sequence;
 
@@ -104,6 +105,8 @@ class HistoryIT {
 
     private HistoryGroup start(HistoryGroup group) {
         Settings settings = Settings.of(Map.of(
+                "http.access",
+                access,
                 "history.port",
                 "0",
                 "history.folder",
@@ -495,6 +498,8 @@ class HistoryIT {
     @DisplayName("answers a user while another one, and then a whole address, sends endless queries")
     void sharesOfQueries() throws Exception {
         ConfiningKernel.assumePresent();
+        // A service for local use rejects forwarded requests.
+        access = "public";
         HistoryGroup group = start();
         List<CompletableFuture<HttpResponse<String>>> endless = new ArrayList<>();
         HttpClient client =
