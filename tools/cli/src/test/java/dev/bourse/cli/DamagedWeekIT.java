@@ -148,7 +148,7 @@ class DamagedWeekIT {
 
     @BeforeEach
     void readFiles() throws IOException {
-        service = new SignalProcesses(folder, List.of(INDICATORS), List.of());
+        service = new SignalProcesses(folder, List.of(), List.of(INDICATORS));
         String days = Files.readString(SharedData.file("bars/us_days_20120601_20131003.csv"));
         try (InputStream in = new GZIPInputStream(
                 Files.newInputStream(SharedData.file("bars/us_minutes_20131004_20131011.csv.gz")))) {

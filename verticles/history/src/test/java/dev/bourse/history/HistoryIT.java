@@ -30,6 +30,7 @@ import dev.bourse.platform.cluster.registry.MapType;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.OpenApiLibrary;
+import dev.bourse.platform.http.AccessPolicy;
 import dev.bourse.platform.http.TestSessions;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogMark;
@@ -118,6 +119,7 @@ class HistoryIT {
                 "history.query-timeout",
                 "25s"));
         group.check(settings);
+        AccessPolicy.from(settings);
         assertThat(settings.faults()).isEmpty();
         group.deploy(sessions.withClock(node().node()), settings).mapEmpty().await();
         return group;
