@@ -7,6 +7,7 @@ import dev.bourse.platform.time.Polling;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -67,6 +68,25 @@ class CorrectionsIT {
 
         Command.bourse("history", "delete", symbol, "intraday", time("05T09:32"), "--folder=" + service.history());
         awaitSession("last", "101");
+    }
+
+    @Test
+    void anInstrumentWhoseOnlyBarIsDeletedLeavesTheScansUntilItsNextBar() {
+        post(minute("05T09:30", 100));
+        await().pollInterval(Polling.SLOW).until(this::isScanned);
+
+        post(line("delete", time("05T09:30"), "'of':'bar','period':'1m'"));
+        await().pollInterval(Polling.SLOW).until(() -> !isScanned());
+
+        post(minute("05T09:31", 101));
+        await().pollInterval(Polling.SLOW).until(this::isScanned);
+    }
+
+    private boolean isScanned() {
+        String check = "{\"conditions\":[{\"type\":\"scan\",\"scan\":\"symbol(" + symbol + ") and last > 0\"}]}";
+        HttpResponse<String> response = service.api().send("POST", "analysis/checks", check);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body().contains("[\"" + symbol + '"');
     }
 
     @Test

@@ -63,7 +63,7 @@ final class StateEndpoint {
                         sequence,
                         node.clock()::nanos,
                         node.telemetry().flow(),
-                        since -> partition.changedAfter(since).batch(last.get()))
+                        since -> partition.updatesAfter(since).batch(last.get()))
                 .readyIf(upToDate);
         this.consumer = bus.consumer(Stage.STATES.query(number), this::onQuery);
         this.cache = RedisCache.writer(node.vertx(), "state", number, epoch, new StateCache(partition, upToDate, last));

@@ -316,7 +316,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         // Observers get only the result of a warm-up, and engines none of a correction.
         endpoint.sent(
                 ticks.isSeed()
-                        ? partition.changedAfter(states.header().sequence() - 1).batch(states.header())
+                        ? partition.updatesAfter(states.header().sequence() - 1).batch(states.header())
                         : states);
         appliedMillis = node.clock().monotonicMillis();
         reporter.report();

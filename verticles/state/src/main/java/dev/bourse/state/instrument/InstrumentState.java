@@ -89,6 +89,7 @@ public final class InstrumentState {
     /** Whether a warm-up is in progress that leaves the kept trades alone. */
     private boolean keepsTicks;
 
+    private boolean erased;
     private boolean barsOnly;
     private int version = DataVersion.NEWEST;
 
@@ -396,6 +397,7 @@ public final class InstrumentState {
                 && periodMillis == 0
                 && split.equals(lastSplit())
                 && warmUp.until() <= newestTrade + 1;
+        erased |= hasTicks();
         restart(warmUp, split);
         for (int index = 0; index < records.size(); index++) {
             BarRecord record = records.get(index);
@@ -411,6 +413,12 @@ public final class InstrumentState {
         replay(batch, from + 1, batch.endOfInstrument(from));
         keepsTicks = false;
         bars.resume(closed);
+        erased &= !hasTicks();
+    }
+
+    /** Whether all of its prices were deleted, so that readers must drop its record. Not part of a checkpoint. */
+    public boolean isErased() {
+        return erased && !hasTicks();
     }
 
     private void restart(WarmUp warmUp, Optional<Split> split) {

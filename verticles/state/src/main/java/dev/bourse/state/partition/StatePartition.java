@@ -188,7 +188,7 @@ public final class StatePartition {
         }
     }
 
-    /** The number of instruments that were removed or renamed, and so gave up a symbol. */
+    /** The number of instruments that were removed, renamed or erased, and so gave up a symbol or a record. */
     public long removals() {
         return removals;
     }
@@ -341,6 +341,7 @@ public final class StatePartition {
         };
         if (seeds.payload(from) instanceof WarmUp warmUp) {
             state.warmUp(warmUp, seeds, from, seeded);
+            removals += state.isErased() ? 1 : 0;
             counts.countIgnoredDividend(state);
             if (state.newestTime() + state.delay() > watermark) {
                 // The history has let it catch up.
@@ -488,6 +489,15 @@ public final class StatePartition {
      * this object was created count.
      */
     public Applied changedAfter(long number) {
+        return changedAfter(number, false);
+    }
+
+    /** The same for observers. An erased state has a record with only its sequence. */
+    public Applied updatesAfter(long number) {
+        return changedAfter(number, true);
+    }
+
+    private Applied changedAfter(long number, boolean withErased) {
         int[] instruments = new int[size];
         long[] records = new long[size * stride];
         int count = 0;
@@ -496,6 +506,10 @@ public final class StatePartition {
             if (state != null && isChanged(slot, state, number)) {
                 state.write(records, count * stride);
                 instruments[count++] = state.instrument().id();
+            } else if (withErased && state != null && state.isErased() && changedBy[slot] > number) {
+                Arrays.fill(records, count * stride, (count + 1) * stride, StateField.ABSENT);
+                records[count * stride + StateField.SEQUENCE.ordinal()] = state.sequence();
+                instruments[count++] = state.id();
             }
         }
         return new Applied(layout, trim(instruments, count), trim(records, count * stride), BarValues.NONE);

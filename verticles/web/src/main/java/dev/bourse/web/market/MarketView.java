@@ -201,12 +201,15 @@ public final class MarketView {
         return states[slot];
     }
 
-    /** Sets the state of the row that was just changed. Returns the previous state object for reuse. */
+    /**
+     * Sets the state of the row that was just changed, unless its prices were deleted. Returns the previous state
+     * object for reuse.
+     */
     @Nullable
     NewestState exchange(int slot, NewestState state) {
         NewestState before = states[slot];
         state.shownAs(versions[slot]);
-        states[slot] = state;
+        states[slot] = hasTick(slot) ? state : null;
         return before;
     }
 
