@@ -99,10 +99,9 @@ public final class RecentRecords {
             for (int i = 0; i < ticks.size(); i++) {
                 if (ticks.payload(i) instanceof WarmUp warmUp && warmUp.until() > 0) {
                     Series series = seriesOf(new LiveTick(ticks.instrument(i), warmUp.until(), 0, 0, 0));
-                    if (warmUp.until() - 1 > series.latestPrice) {
-                        series.latestPrice = warmUp.until() - 1;
-                        series.bars.forget(series.latestPrice);
-                    }
+                    series.latestPrice = Math.max(series.latestPrice, warmUp.until() - 1);
+                    // The history may have versions that never passed here, from an import or a conversion.
+                    series.bars.forget(warmUp.until() - 1);
                 }
             }
             return;
