@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -363,18 +364,24 @@ public final class BarStore implements AutoCloseable {
         }
     }
 
+    /** The calendar of the stored rollups as a string, unless there have been none. */
+    Optional<String> calendar() throws IOException {
+        Path file = notes().resolve("calendar");
+        return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+    }
+
     /** Marks all rollups as out of date if they were computed with other sessions. */
     void useCalendar(TradingCalendar calendar) throws IOException, SQLException {
-        Path file = notes().resolve("calendar");
-        if (Files.exists(file) && Files.readString(file).equals(calendar.toString())) {
+        Optional<String> before = calendar();
+        if (before.equals(Optional.of(calendar.toString()))) {
             return;
         }
-        for (String day : Files.exists(file) ? history.days(BarSql.INTRADAY) : List.<String>of()) {
+        for (String day : before.isPresent() ? history.days(BarSql.INTRADAY) : List.<String>of()) {
             // The whole UTC day, because its bars may have counted for a neighbouring date.
             locked(() -> invalidateRollups("SELECT symbol, kind, epoch_ms(day) AS start, " + DAY + " AS length FROM ("
                     + BarSql.versions(history.paths(BarSql.INTRADAY, day::equals)) + ")"));
         }
-        PrivateFiles.replace(file, calendar.toString());
+        PrivateFiles.replace(notes().resolve("calendar"), calendar.toString());
     }
 
     /** Oldest first. Any process can call it. */

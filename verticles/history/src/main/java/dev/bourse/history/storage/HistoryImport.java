@@ -49,6 +49,7 @@ public final class HistoryImport implements AutoCloseable {
     private static final int ATTEMPTS = 5;
 
     private final HistoryFolder history;
+    private final TradingCalendar calendar;
     private final RegularHours hours;
     private final Path work;
     private final FolderLock lock;
@@ -103,6 +104,7 @@ public final class HistoryImport implements AutoCloseable {
     public HistoryImport(HistoryFolder history, TradingCalendar calendar, long adjustedUntil)
             throws IOException, SQLException {
         this.history = history;
+        this.calendar = calendar;
         this.hours = new RegularHours(calendar);
         this.adjustedUntil = adjustedUntil;
         history.requireColumns(HistoryTable.TICKS);
@@ -269,12 +271,25 @@ public final class HistoryImport implements AutoCloseable {
     public Result finish() throws IOException, SQLException {
         finishDay();
         replaced += store.commit();
+        // Otherwise the service does it before its next warm-up, for which live data waits only briefly.
+        if (hasCalendarOfService()) {
+            new BarReader(history, store, calendar).rollUp(Long.MIN_VALUE);
+        }
         store.locked(() -> {
             history.noteImport(symbols, startMillis);
             compareWithSplits();
         });
         return new Result(
                 ticks, bars, replaced, leftOut, unfinished, !wasFine && history.hasFineImports(), List.copyOf(jumps));
+    }
+
+    /** An import needs no calendar, so the default one proves nothing before the service's first start. */
+    private boolean hasCalendarOfService() throws IOException {
+        String own = calendar.toString();
+        return store.calendar()
+                .map(own::equals)
+                .orElseGet(() -> !own.equals(
+                        TradingCalendar.of(TradingCalendar.CONTINUOUS).toString()));
     }
 
     /**
